@@ -55,8 +55,15 @@ export const APPROVAL_RULES = {
   'notRenewed needs validity': ({ notRenewed, validity }) => needs(notRenewed, validity),
 
   'closed only if every step is': ({ status, steps }) => needs(status !== 'pending', steps?.every(isClosed)),
-  'approved only if every step has passed': ({ status, steps }) =>
-    needs(status === 'approved', steps?.every(hasPassed)),
+  'approved only if every step has passed, or by rule': ({ status, steps, byRule }) =>
+    needs(status === 'approved', byRule ?? steps?.every(hasPassed)),
+  'byRule only if approved and final': ({ byRule, status, settled }) => needs(byRule, status === 'approved' && settled),
+  'byRule needs a rule': ({ byRule, terms }) => needs(byRule, terms?.approveWhen),
+  'byRule excludes decisions': ({ byRule, steps = [] }) =>
+    excludes(
+      byRule,
+      steps.some(({ approvers }) => approvers.some(({ decision }) => decision)),
+    ),
 } satisfies Rules<Flat<Approval>>;
 
 const isClosed = (step: Step): boolean => 'closedAt' in step;

@@ -22,6 +22,8 @@ const checkApprover = (members: object) => checkStep({ approvers: [{ ...SEAT, ..
 const checkAssignment = (members: object) =>
   brokenAssignmentRules({ ...assignment({ search: undefined }), ...members });
 
+const BY_RULE = { ...FINAL, byRule: true, terms: { approveWhen: {} }, steps: [] };
+
 const ILLEGAL_APPROVALS: Record<keyof typeof APPROVAL_RULES, object> = {
   'restart needs follows': { restart: {} },
   'line needs follows': { line: 'first' },
@@ -62,7 +64,10 @@ const ILLEGAL_APPROVALS: Record<keyof typeof APPROVAL_RULES, object> = {
   'validity only if approved': { validity: 'valid', validUntil: 0 },
   'notRenewed needs validity': { ...FINAL, notRenewed: 'succeeded' },
   'closed only if every step is': { ...FINAL, status: 'expired', steps: [OPEN] },
-  'approved only if every step has passed': { ...APPROVED, steps: [EXPIRED] },
+  'approved only if every step has passed, or by rule': { ...APPROVED, steps: [EXPIRED] },
+  'byRule only if approved and final': { ...BY_RULE, settled: false },
+  'byRule needs a rule': { ...BY_RULE, terms: {} },
+  'byRule excludes decisions': { ...BY_RULE, steps: [{ ...EXPIRED, approvers: [{ ...SEAT, decision: {} }] }] },
 };
 
 const ILLEGAL_STEPS: Record<keyof typeof STEP_RULES, object> = {

@@ -153,10 +153,13 @@ export function renewsValidApproval(approval: Approval, at: Instant): boolean {
 
 /**
  * Whether the requester hears nothing if it is approved: an edit started it, or an admin's run over a space's existing
- * pages did. That admin gets one message at the end of the run instead.
+ * pages did. That admin gets one message at the end of the run instead. Of an approval by rule, only a requester who
+ * asked by hand hears.
  */
-export const isApprovedQuietly = ({ runBy, afterEdit }: Approval): boolean =>
-  runBy !== undefined || afterEdit === 'renewal';
+export function isApprovedQuietly({ runBy, afterEdit, byRule, automatic, isScripted }: Approval): boolean {
+  if (byRule) return automatic === true || isScripted === true;
+  return runBy !== undefined || afterEdit === 'renewal';
+}
 
 /** Whether others may have been told that it is approved. */
 export function tellsOthers({ status, terms }: Approval): boolean {
@@ -173,5 +176,5 @@ export const awaitsUnarchiving = (approval: Approval): boolean =>
   approval.status === 'approved' && isArchiveObstacle(approval.notRenewed) && !isDeleted(approval);
 
 /** Whether votes alone passed the approval. Its status is `approved`, but people chose an option and approved nothing. */
-export const isPassedByVote = ({ status, steps }: Approval): boolean =>
-  status === 'approved' && steps.every((step) => step.status !== 'approved' || step.winner !== undefined);
+export const isPassedByVote = ({ status, steps, byRule }: Approval): boolean =>
+  status === 'approved' && !byRule && steps.every((step) => step.status !== 'approved' || step.winner !== undefined);

@@ -51,7 +51,7 @@ export type SubjectReading = {
   readonly definedSteps?: readonly StepDefinition[];
   /** The definition's tables, if one of their fields has a value for which no one is asked yet. */
   readonly tables?: readonly FoundTable[];
-  /** Notes the values that left-out steps name but Jira doesn't have. Only for an open approval. */
+  /** Notes the values that left-out steps or the rule name but Jira doesn't have. Only for an open approval. */
   readonly goneFacts?: SubjectState['facts'];
   /** The fields that have only lost values that an admin deleted. Only for an approved approval. */
   readonly fieldsWithDeletedValues?: readonly string[];
@@ -78,7 +78,7 @@ export type FreshApprovalFacts = {
   /** When the request arrived and who was away, for each step that is past an auto-approving deadline. */
   readonly readers: ReadonlyMap<number, Readers>;
   readonly timers?: ReadonlyMap<number, TimerFacts>;
-  /** The subject's approvals, if a step is past such a deadline. */
+  /** The subject's approvals, if a step is past such a deadline, or a late value meets the rule. */
   readonly series?: readonly Approval[];
   /** The current day, for each step whose overdue reminder is due. */
   readonly workdays?: ReadonlyMap<number, Workday>;

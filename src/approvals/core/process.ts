@@ -23,6 +23,7 @@ import {
   type DirectCall,
   type HousekeepingCommand,
 } from './person-command';
+import { approveForLateValue } from './rule/late-value';
 import { type ApprovalRun, append, applyAll, eventsOf } from './run';
 import { hasOutsideSeat } from './steps/outsiders';
 import { refusalEvent } from './submit';
@@ -68,7 +69,10 @@ function processInOrder(
   { clicks, call, hasMore = false }: PendingCommands,
   fresh: FreshApprovalFacts,
 ): ProcessedApproval {
-  const afterFacts = applyFacts(start, fresh.reading, fresh.lookups);
+  // A command that is waiting may be an objection, which a rule must not overtake.
+  const isUndisturbed = clicks.length === 0 && call === undefined && !hasMore;
+  const afterRule = isUndisturbed ? approveForLateValue(start, fresh) : start;
+  const afterFacts = applyFacts(afterRule, fresh.reading, fresh.lookups);
   const afterClicks = clicks.reduce((run, click) => handleClick(run, click, fresh), afterFacts);
   const { run: afterCommands, refusal }: ProcessedApproval =
     call === undefined ? { run: afterClicks } : handleCall({ afterFacts, afterClicks }, call, fresh);

@@ -12,7 +12,7 @@ export type KeptOfApproval = {
     | 'hasOtherReporter formerRequesters requesterSince firstRequester wasRequestedByHand afterEdit approvedBefore'
     | 'hasUnknownEditors authorsKnownTo isDormant resumedAt startObstacle objectors ownerStandsIn automatic runBy'
     | 'follows line closedAt finalAt settled cancelled keepsStatus subjectRestored validUntil validity notRenewed isApprovedRenumbered'
-    | 'subjectArchive authors archiveCheckAt reopenedBy';
+    | 'subjectArchive authors archiveCheckAt reopenedBy byRule isScripted';
   steps: KeptOfStep;
   definition: { _: 'id version name owner'; space: 'product id key name' };
   terms: {

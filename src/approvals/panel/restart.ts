@@ -114,6 +114,7 @@ export async function restart(
       requester,
       requestId,
       token,
+      isScripted: token !== undefined,
     },
     correlation,
   );

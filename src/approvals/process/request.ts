@@ -70,7 +70,7 @@ type CheckedRequest = {
 /** Starts an approval for a person, from any surface. Repeating a `requestId` returns the same approval. */
 export async function requestApproval(
   deps: RequestDeps,
-  request: Request & Pick<StartRequest, 'requestId' | 'token'>,
+  request: Request & Pick<StartRequest, 'requestId' | 'token' | 'isScripted'>,
 ): Promise<Result<StoredApproval, RequestRefusals>> {
   const { input, definition: _, ...startFields } = request;
   const { subject } = startFields.state;

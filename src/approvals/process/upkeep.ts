@@ -40,6 +40,7 @@ import type { ApproverLookup } from './approver-lookup';
 import { addWorkday, firstWorkingMoment } from './deadline-times';
 import { type EditRenewalDeps, renewAfterEdit, updateListing } from './editors/edit-renewal';
 import { readDefinitionState } from './editors/page-editors';
+import { isRuleRequestDue, requestAfterRule } from './outcome/rule-request';
 import {
   createProcess,
   endLongWait,
@@ -183,7 +184,14 @@ export function createApprovalUpkeep(deps: Deps) {
 
     await queueNextRequest(current);
     if (current.outbox.some(({ event }) => SETS_UNDO_TIME.includes(event.type))) await queueUndoEnd(current.state);
-    return renewIfDue(current);
+    return requestAfterRuleIfDue(await renewIfDue(current));
+  }
+
+  async function requestAfterRuleIfDue(stored: StoredApproval): Promise<StoredApproval> {
+    if (!isRuleRequestDue(stored)) return stored;
+    await requestAfterRule(deps, stored);
+    // Without the new request in its listing, the approval would ask its requester to make one.
+    return updateListing(deps, stored);
   }
 
   async function renewIfDue(stored: StoredApproval): Promise<StoredApproval> {

@@ -76,6 +76,8 @@ const origin = {
   automatic: z.optional(z.boolean()),
   /** The admin whose run over a space's existing pages started the approval, or the one that it renews. */
   runBy: z.optional(account),
+  /** Set if the terms have a rule, and an automation rule or a script asked in the requester's name. */
+  isScripted: optionalTrue,
   /** Set on the renewal of an approval that a person had requested. */
   wasRequestedByHand: optionalTrue,
   /** The approval that this one renews or restarts. */
@@ -179,8 +181,15 @@ const forMessages = {
   reopenedBy: z.optional(person),
 };
 
+/**
+ * Set by `rule/approve-by-rule.ts` as it closes the approval, and never cleared. Such an approval is approved and final,
+ * has no decisions, and ignores edits. Once its rule isn't met, all of its steps are `missingSteps`.
+ */
+const approvedByRule = { byRule: optionalTrue };
+
 /** What an approval has whether it is pending or closed. */
 const commonToApprovals = {
+  ...approvedByRule,
   ...identity,
   ...origin,
   ...requesters,

@@ -12,7 +12,7 @@ import { err, ok, type Result } from '../../base/shared/result';
 import { type Subject, type SubjectKey, type SubjectState, subjectRef } from '../../site/subjects/core/model';
 import type { MarkMissing } from '../../site/subjects/fields/missing-fields';
 import type { ApprovalCommand, ApprovalRefusal } from '../core/command';
-import type { StartRefusal } from '../core/commands/start';
+import type { NewApproval, StartRefusal } from '../core/commands/start';
 import type { OpenedLink } from '../core/deadlines/opened-links';
 import type { DecisionAttempt } from '../core/deadlines/silence';
 import type { Definition } from '../core/definition';
@@ -22,7 +22,7 @@ import type { CarriedOver } from '../core/steps/chosen';
 import { refusalEvent, submit } from '../core/submit';
 import type { Definitions } from '../definition/definitions';
 import type { Confinement } from '../definition/space/confinement';
-import { approvalCodec, type StoredApproval } from './store';
+import { approvalCodec, createApprovalQueries, type StoredApproval } from './store';
 import type { SubjectIndex } from './subject-index';
 import type { readTask } from './tasks';
 
@@ -32,8 +32,8 @@ import type { readTask } from './tasks';
  * need is imported where it is used.
  */
 
-type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'isLicensed' | 'correlation'> & {
-  subjectIndex: Pick<SubjectIndex, 'register'>;
+type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'isLicensed' | 'correlation' | 'wait'> & {
+  subjectIndex: Pick<SubjectIndex, 'register' | 'load'>;
   baselines: { initialize(approval: Approval, state: SubjectState): Promise<Approval> };
   markMissing: MarkMissing;
   linkKey: { load(): Promise<string> };
@@ -53,6 +53,8 @@ export type StartRequest = CarriedOver & {
   /** The person or app whose change started the approval. */
   readonly changedBy?: AccountId;
   readonly token?: CommandId['token'];
+  /** Set if an automation rule or a script asks in the requester's name. */
+  readonly isScripted?: boolean;
 };
 
 /** Internal commands that need no fresh facts and can't approve anything. */
@@ -92,6 +94,7 @@ export function createApprovals(deps: Deps) {
   ): Promise<Result<StoredApproval, StartRefusal>> {
     const { fingerprintOf } = await import('../../site/subjects/content/fingerprint');
     const { start } = await import('../core/commands/start');
+    const { meetsRule } = await import('../core/rule/evidence');
     const definition = await addImpliedWatch(await addShownIds(saved, state), state);
     const { subject, facts, content } = await deps.markMissing(state, definition);
     const id = approvalId(subject, definition, requestId);
@@ -105,17 +108,29 @@ export function createApprovals(deps: Deps) {
     // A refusal only stops a new approval. A repeated request still gets the one that it started.
     if (refusal !== undefined && (await records.load(id)) === undefined) return err(refusal);
 
-    const next = await deps.baselines.initialize(started.value.next, state);
+    const first = meetsRule(definition.terms, facts) ? await startWithRule(definition, input) : started;
+    if (!first.ok) return first;
+    const next = await deps.baselines.initialize(first.value.next, state);
     // The index comes first, so that a crash can't leave an approval that its subject doesn't list.
     await subjectIndex.register(subject, id);
     const { stored, repeated } = await records.create(
       id,
       { id: requestId, correlation, token, isBulk },
-      { ...started.value, next },
+      { ...first.value, next },
     );
     await queueRelay(id);
     if (repeated) noteOnReceipt({ outcome: 'duplicate' });
     return ok(stored);
+  }
+
+  /** Lists the approval first, so that it finds every start that came before it, and every later start finds it. */
+  async function startWithRule(definition: Definition, input: NewApproval) {
+    const { start } = await import('../core/commands/start');
+    const { loadAfterEarlierStarts } = await import('./racing-starts');
+    await subjectIndex.register(input.subject, input.id);
+    const queries = createApprovalQueries(store);
+    const onSubject = await loadAfterEarlierStarts({ ...deps, queries }, input.subject, input.id);
+    return start(definition, { ...input, onSubject }, clock.now());
   }
 
   /** Anyone can be asked from outside later, so every work item gets a salt. A page has no fields to hide. */

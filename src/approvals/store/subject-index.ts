@@ -13,6 +13,7 @@ import { DAY_MS } from '../../base/shared/durations';
 import { readOrThrow } from '../../base/shared/parse';
 import { type ReportedChange, type SubjectKey, subjectRef } from '../../site/subjects/core/model';
 import { reportedChange } from '../../site/subjects/events/product-event';
+import { objectionsToKeep } from '../core/rule/obstacles';
 import { LABEL_STATES, type LabelRecord } from '../core/verdict/label-state';
 import { approvalsToKeep } from '../core/verdict/verdict';
 import { createApprovalQueries } from './store';
@@ -160,7 +161,7 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
     const tooMany = ids.length + 1 - MAX_SETTLED;
     if (tooMany <= 0) return ids;
     const approvals = (await loadMany(ids)).map(({ state }) => state);
-    const kept = new Set(approvalsToKeep(approvals).map(({ id }) => id));
+    const kept = new Set([...approvalsToKeep(approvals), ...objectionsToKeep(approvals)].map(({ id }) => id));
     const dropped = new Set(ids.filter((id) => !kept.has(id)).slice(0, tooMany));
     return ids.filter((id) => !dropped.has(id));
   }

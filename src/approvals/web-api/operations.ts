@@ -96,6 +96,7 @@ export function createOperations(deps: Deps) {
       definition: found.value,
       input: { definitionId: found.value.id, note, chosen },
       token: caller.token,
+      isScripted: true,
     });
     return begun.ok ? ok(await refreshAndAnswer(begun.value.state)) : err(toFailure(begun.error[0]));
   }

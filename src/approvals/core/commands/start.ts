@@ -14,6 +14,7 @@ import { readFields } from '../fields/field-values';
 import { type FieldSource, fieldsReadBySteps } from '../fields/fields';
 import type { Approver, PendingApproval, Step } from '../model';
 import type { SpaceRefusal } from '../owning-space';
+import { approveByRule, type RuleInput } from '../rule/approve-by-rule';
 import { hasOneSpace } from '../scope';
 import { type CarriedOver, chosenFor } from '../steps/chosen';
 import { withImpliedExclusions } from '../steps/reporter';
@@ -24,6 +25,7 @@ import { sharingOf } from './sync-sharing';
 
 export type NewApproval = FieldSource &
   AuthorSource &
+  RuleInput &
   CarriedOver & {
     readonly id: ApprovalId;
     readonly subject: Subject;
@@ -31,6 +33,7 @@ export type NewApproval = FieldSource &
     readonly requester: AccountId;
     readonly automatic: boolean;
     readonly runBy?: AccountId;
+    readonly isScripted?: boolean;
     /** The person or app whose change started the approval. */
     readonly changedBy?: AccountId;
     /** The page's owner. */
@@ -52,7 +55,7 @@ export function start(
   request: NewApproval,
   at: Instant,
 ): Result<ApprovalTransition, StartRefusal> {
-  const { id, subject, facts, basis, requester, automatic, changedBy, follows, line, chosen, note, due } = request;
+  const { id, subject, facts, basis, requester, automatic, follows, line, chosen, note, due } = request;
   // Baton has only a checksum of such a page, so it could show approvers neither the text nor what changes in it.
   if (request.content.isTooLarge) return err('page-too-large');
   // Only a work item can be shared with outsiders, who decide without having access to it.
@@ -104,6 +107,7 @@ export function start(
     steps,
     automatic: automatic || undefined,
     runBy: request.runBy,
+    isScripted: (definition.terms.approveWhen && request.isScripted) || undefined,
     follows,
     restart: request.restart,
     line,
@@ -111,19 +115,28 @@ export function start(
     note,
     due,
   };
+  return ok(withFirstMoves(approval, request, at));
+}
+
+/** Approves by the rule, or else reaches the first steps. */
+function withFirstMoves(approval: PendingApproval, request: NewApproval, at: Instant): ApprovalTransition {
+  const { requester, automatic, changedBy, note, restart, facts } = request;
+  const startEvents: readonly ApprovalEvent[] = [
+    { type: 'approval.started', by: requester, automatic, changedBy, comment: note?.comment },
+    ...(restart ? [{ type: 'approval.restarted', ...restart } as const] : []),
+  ];
+  const byRule = approveByRule(approval, request, at);
+  if (byRule !== undefined) return { next: byRule.next, events: [...startEvents, ...byRule.events] };
+
   const started: ApprovalTransition = {
     next: withLeftOutSteps(approval, facts),
-    events: [
-      { type: 'approval.started', by: requester, automatic, changedBy, comment: note?.comment },
-      ...(request.restart ? [{ type: 'approval.restarted', ...request.restart } as const] : []),
-      ...leftOutEvents(approval),
-    ],
+    events: [...startEvents, ...leftOutEvents(approval)],
   };
   // A step whose condition can't be checked is asked anyway, and the approval records why.
-  const noted = andThen(started, (current) => noteUnchecked(current, [...steps.keys()], request));
+  const noted = andThen(started, (current) => noteUnchecked(current, [...approval.steps.keys()], request));
   const advanced = andThen(noted, (current) => advance(current, at, SYSTEM));
   // Evaluate the steps now, so that an unreachable quorum is detected immediately.
-  return ok(reevaluateSteps(advanced, { at, by: SYSTEM }));
+  return reevaluateSteps(advanced, { at, by: SYSTEM });
 }
 
 function leftOutEvents(approval: PendingApproval): readonly ApprovalEvent[] {

@@ -87,8 +87,8 @@ function needsAccess(approval: Approval): boolean {
   const hasResumed = !isDormant && resumedAt !== undefined;
   const isGone = subjectDeleted && !hasResumed;
   const isInForce = outdatedAt === undefined && validity !== 'lapsed' && !listing?.setAside && !isDeleted(approval);
-  // Under `ignore`, the approval holds whatever the content is, so there is nothing to compare.
-  return isInForce && !isGone && terms.changes.onChange !== 'ignore';
+  // Under `ignore`, the approval holds whatever the content is, so there is nothing to compare, except with a rule.
+  return isInForce && !isGone && (terms.changes.onChange !== 'ignore' || approval.byRule === true);
 }
 
 /**

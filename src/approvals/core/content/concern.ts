@@ -11,7 +11,7 @@ import type { Edit, Subject } from '../../../site/subjects/core/model';
 import { isSubjectGone } from '../approval';
 import { lacksConditions } from '../commands/conditions/adopt-conditions';
 import { isShownToCustomer } from '../customer';
-import { detailFields, partOf } from '../fields/fields';
+import { detailFields, partOf, ruleFacts } from '../fields/fields';
 import type { Approval, Step } from '../model';
 import { isFactOf } from '../scope';
 import { asksManager } from '../steps/reporter';
@@ -44,6 +44,7 @@ const relevantFields = (approval: Approval): readonly string[] => [
   ...(tracksReporter(approval) ? ['reporter'] : []),
   ...watchedFields(approval),
   ...detailFields(approval),
+  ...ruleFacts(approval).map(partOf),
   ...(approval.status === 'pending' ? [...DISPLAY_FIELDS, ...otherNumbersOf(approval)] : []),
   // An open request lists the files, even if a change of them doesn't count as an edit.
   ...(approval.status === 'pending' || isWatchingFiles(approval) ? ['attachment'] : []),

@@ -10,6 +10,7 @@ import {
   type FieldSource,
   fieldsRevision,
   partOf,
+  ruleFacts,
 } from '../fields/fields';
 import type { Approval, FieldValue } from '../model';
 import { writtenFields } from './own-writes';
@@ -85,7 +86,7 @@ function termsStillInEffect(approval: Approval, content: FieldSource['content'])
 
 /** The keys of `SubjectFacts` for each tested or shown fact: its values, their IDs, and its markers. */
 function trackedFactKeys(approval: ApprovalSetup): readonly { key: string; part: string }[] {
-  return [...conditionFacts(approval), ...detailFacts(approval)].flatMap((fact) => {
+  return [...ruleFacts(approval), ...conditionFacts(approval), ...detailFacts(approval)].flatMap((fact) => {
     const keys = [fact, `id:${fact}`, aliasFact(fact), unknownFact(fact), emptyFact(fact)];
     return keys.map((key) => ({ key, part: partOf(fact) }));
   });

@@ -2,6 +2,7 @@ import { isExternal, type PersonId } from '../../../base/shared/brand';
 import { isContentField, isRestrictedField } from '../../../base/shared/fields';
 import { ATTACHMENT } from '../../../site/subjects/core/attachments';
 import { isProse } from '../../../site/subjects/core/change-text';
+import { factsOf } from '../../../site/subjects/core/condition';
 import { fieldOf } from '../../../site/subjects/core/fact-fields';
 import type { SubjectContent, SubjectState } from '../../../site/subjects/core/model';
 import { allWatchedParts, watchedParts } from '../../../site/subjects/core/watched';
@@ -46,12 +47,14 @@ function reliedOnFields({ terms, steps }: Definition, { unwatchable = [] }: Subj
   const approverFields = steps.flatMap(({ asks }) => (asks.type === 'field' ? [asks.field.id] : []));
   // Work is handed on all the time, and `files` has its own rules for attachments.
   const leftOut = [...watchedParts(changes.parts), ...unwatchable, 'assignee', ...(changes.files ? [ATTACHMENT] : [])];
-  const fields = new Set([...details, ...testedFields(steps), ...approverFields]);
+  const fields = new Set([...details, ...testedFields(steps, terms), ...approverFields]);
   return [...fields].filter((field) => isContentField(field) && !leftOut.includes(field));
 }
 
-const testedFields = (steps: Steps): readonly string[] =>
-  steps.flatMap(factsTestedBy).flatMap((fact) => fieldOf(fact) ?? []);
+const testedFields = (steps: Steps, { approveWhen }: Definition['terms']): readonly string[] =>
+  [...steps.flatMap(factsTestedBy), ...(approveWhen ? factsOf(approveWhen) : [])].flatMap(
+    (fact) => fieldOf(fact) ?? [],
+  );
 
 /** Includes the empty ones, which may get their first value later. Those with a value come first. */
 function otherNumberFields(
@@ -80,7 +83,7 @@ export function isShownOutside({ terms, steps }: Approval, reader: PersonId, par
   const isListed = watchedParts(parts).includes(part);
   if (implied === undefined || isProse(part)) return isListed;
 
-  const isTested = testedFields(steps).includes(part);
+  const isTested = testedFields(steps, terms).includes(part);
   if (isExternalApprover(steps, reader)) return isListed && !isTested;
   const isInRequests = isTested || terms.details?.includes(part) === true;
   return isListed || (isInRequests && implied.parts.includes(part) && !isRestrictedField(part));

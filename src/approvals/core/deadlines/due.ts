@@ -31,7 +31,9 @@ export const needsSubject = ({ asks, exclude }: Step): boolean =>
 
 /** Whether an edit matters: the approval watches content or shows fields (`checksSeen`), or a step tests a field. */
 export const isAffectedByEdits = (approval: Approval): boolean =>
-  checksSeen(approval) || approval.steps.some(({ when, row }) => when !== undefined || row !== undefined);
+  checksSeen(approval) ||
+  approval.terms.approveWhen !== undefined ||
+  approval.steps.some(({ when, row }) => when !== undefined || row !== undefined);
 
 /** Whether the subject is due to be read even though no one has acted. */
 export function isReadDue(approval: Approval, at: Instant): boolean {

@@ -1,3 +1,4 @@
+import { factsOf } from '../../../site/subjects/core/condition';
 import { fieldOf } from '../../../site/subjects/core/fact-fields';
 import type { SubjectState } from '../../../site/subjects/core/model';
 import type { Approval, FieldValue } from '../model';
@@ -23,7 +24,7 @@ const MAX_CONDITION_FIELDS = 30;
 
 export function shownFacts(approval: ApprovalSetup): readonly string[] {
   const ofTables = approval.steps.flatMap(({ row }) => row?.fact ?? []);
-  const tested = uniqueByField(conditionFacts(approval)).filter(
+  const tested = uniqueByField([...ruleFacts(approval), ...conditionFacts(approval)]).filter(
     (fact, rank) => rank < MAX_CONDITION_FIELDS || ofTables.includes(fact),
   );
   return uniqueByField([...detailFacts(approval), ...tested]);
@@ -40,6 +41,10 @@ export const detailFacts = ({ terms, subject }: ApprovalSetup): readonly string[
 
 export const conditionFacts = ({ steps, subject }: ApprovalSetup): readonly string[] =>
   steps.flatMap(factsTestedBy).filter((fact) => isFactOf(subject.kind, fact));
+
+/** The facts that "Approve without asking if…" tests. */
+export const ruleFacts = ({ terms: { approveWhen }, subject }: ApprovalSetup): readonly string[] =>
+  (approveWhen === undefined ? [] : factsOf(approveWhen)).filter((fact) => isFactOf(subject.kind, fact));
 
 function uniqueByField(factNames: readonly string[]): readonly string[] {
   const factByPart = new Map(factNames.map((fact) => [partOf(fact), fact]));

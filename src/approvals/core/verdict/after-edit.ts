@@ -26,10 +26,12 @@ const isApproved = (approval: Approval): approval is ClosedApproval =>
 /**
  * The last approved approval of the same definition. One from the same series is preferred, so that a restart continues
  * its own direct request, even if there is a newer one. A retired one isn't preferred, because it has stopped recording
- * edits (see `isRetired`).
+ * edits (see `isRetired`). An approval by rule doesn't count, because no one read the edits before it.
  */
 export function lastApprovedBefore(approval: Approval, onSubject: readonly Approval[]): ClosedApproval | undefined {
-  const approved = relativesOf(approval, onSubject).older.filter(isApproved);
+  const approved = relativesOf(approval, onSubject)
+    .older.filter(isApproved)
+    .filter(({ byRule }) => !byRule);
   return (
     approved.find((older) => seriesIdOf(older) === seriesIdOf(approval) && !older.listing?.isRetired) ?? approved[0]
   );

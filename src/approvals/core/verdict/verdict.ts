@@ -181,7 +181,9 @@ function wouldOverrule(rejected: Approval, other: Approval, rejectedAt: Instant)
   // Consent in the same instant as the rejection isn't after it (`<=`). But a request that starts in that instant is a
   // new attempt (`<`), even if its silence counts as consent from the start.
   const hadConsentByThen = other.startedAt < rejectedAt && other.steps.some((step) => consentSince(step) <= rejectedAt);
-  return hadConsentByThen || isNewerThan(rejected, other);
+  // A rule is off after a rejection, so one that approved in the same instant can't have known of it.
+  const wasApprovedByRule = other.status === 'approved' && other.byRule === true && other.closedAt <= rejectedAt;
+  return hadConsentByThen || wasApprovedByRule || isNewerThan(rejected, other);
 }
 
 /** False if a deadline rejected the approval only because no one answered. */

@@ -1,5 +1,6 @@
 import { inParallel } from '../../../base/shared/parallel';
 import type { Vocabulary } from '../../../site/subjects/conditions/vocabulary';
+import { comparisonsIfHolds } from '../../../site/subjects/core/condition';
 import { fieldFacts } from '../../../site/subjects/core/fact-fields';
 import type { SubjectState } from '../../../site/subjects/core/model';
 import { mayHaveList } from '../../../site/subjects/core/values/list-values';
@@ -7,21 +8,26 @@ import { stepsAwaitingValues } from '../../core/content/unchecked';
 import { currentFields } from '../../core/fields/fields';
 import type { SubjectReading } from '../../core/fresh';
 import type { Approval, FieldValue } from '../../core/model';
+import { isLateValueEnough } from '../../core/rule/late-value';
 
 /** What it means for an approval that an admin has deleted an option, a component, or another list value. */
 
 export type DeletedValueDeps = { vocabulary: Pick<Vocabulary, 'findGoneFacts' | 'areDeleted'> };
 
-/** Finds the values that Jira doesn't have, in the steps that an open approval leaves out or may drop. */
+/** Finds the values that Jira doesn't have, in the steps that an open approval leaves out or may drop, and in its rule. */
 export async function findGoneFacts(
   { vocabulary }: DeletedValueDeps,
   approval: Approval,
   state: SubjectState,
 ): Promise<SubjectReading['goneFacts']> {
   const droppable = stepsAwaitingValues(approval);
-  const conditions = approval.steps.flatMap(({ status, when }, index) =>
+  const ofSteps = approval.steps.flatMap(({ status, when }, index) =>
     when && (status === 'left-out' || droppable.includes(index)) ? [when] : [],
   );
+  const ofRule = isLateValueEnough(approval, state.facts)
+    ? comparisonsIfHolds(approval.terms.approveWhen, state.facts)
+    : [];
+  const conditions = [...ofSteps, ...ofRule];
   if (approval.status !== 'pending' || conditions.length === 0) return undefined;
   const found = await vocabulary.findGoneFacts(state, conditions);
   return Object.keys(found).length === 0 ? undefined : found;

@@ -193,6 +193,10 @@ export const factsOf = (condition: Condition): readonly string[] => [
 export const comparisonsIn = (condition: Condition): readonly FactCondition[] =>
   'of' in condition ? [condition.of].flat().flatMap(comparisonsIn) : [condition];
 
+/** A condition can hold through a mismatch, as with `not`. That proves nothing if the named value is gone. */
+export const comparisonsIfHolds = (condition: Condition | undefined, facts: SubjectFacts): readonly FactCondition[] =>
+  condition !== undefined && holds(condition, facts) ? comparisonsIn(condition) : [];
+
 const numbersIn = (values: readonly string[]): readonly number[] => values.map(Number).filter(Number.isFinite);
 
 /** Whether no value is a number, or one that isn't may be the one that matches, as in "50" and "5k". */

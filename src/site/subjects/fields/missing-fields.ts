@@ -7,7 +7,7 @@ import { isSameName } from '../../../base/shared/names';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { Vocabulary } from '../conditions/vocabulary';
 import { isCustomField } from '../core/changelog';
-import type { Condition } from '../core/condition';
+import { type Condition, comparisonsIfHolds } from '../core/condition';
 import { fieldsReadBy } from '../core/edit';
 import { missingFact } from '../core/fact-fields';
 import type { SubjectState } from '../core/model';
@@ -23,11 +23,15 @@ type Deps = Parameters<typeof createCache>[0] & {
   vocabulary: Pick<Vocabulary, 'findGoneFacts'>;
 };
 
-type TestedBy = { readonly steps: readonly { readonly when?: Condition }[]; readonly space?: object };
+type TestedBy = {
+  readonly steps: readonly { readonly when?: Condition }[];
+  readonly terms?: { readonly approveWhen?: Condition };
+  readonly space?: object;
+};
 
 /**
  * Marks the fields that the steps test and that the work item can't have, so that they don't count as empty. Unless the
- * approval `isRunning` already, it also marks the values that the steps name and that Jira doesn't have.
+ * approval `isRunning` already, it also marks the values that the steps or the rule name, and that Jira doesn't have.
  */
 export type MarkMissing = (
   state: SubjectState,
@@ -58,7 +62,8 @@ export function createMarkMissing({ jira, vocabulary, ...ports }: Deps): MarkMis
 
   return async (state, definition, { isRunning } = { isRunning: false }) => {
     const marked = await markFields(state, definition);
-    const conditions = definition.steps.flatMap(({ when }) => when ?? []);
+    const ofSteps = definition.steps.flatMap(({ when }) => when ?? []);
+    const conditions = [...ofSteps, ...comparisonsIfHolds(definition.terms?.approveWhen, marked.facts)];
     if (isRunning || conditions.length === 0) return marked;
     return {
       ...marked,

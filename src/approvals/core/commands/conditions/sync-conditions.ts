@@ -11,6 +11,7 @@ import { withLeftOutSteps } from '../../fields/empty-fields';
 import { type FieldSource, fieldsReadBySteps } from '../../fields/fields';
 import { noteFields } from '../../fields/note-fields';
 import type { Approval, Step } from '../../model';
+import { watchRule } from '../../rule/watch-rule';
 import { mustStartOver, resetWithoutForeignSeats, restsOnForeignSeat } from '../../steps/foreign-seats';
 import { isForFormerReporter, passedForOtherReporter } from '../../steps/reporter';
 import { currentApprovers, indexesOf } from '../../steps/steps';
@@ -37,6 +38,8 @@ export function syncConditions(
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const isPending = approval.status === 'pending';
   if (!isPending && approval.status !== 'approved') return err('unchanged');
+  // No step took part in an approval by rule, so their conditions and seats don't matter.
+  if (approval.byRule) return watchRule(approval, command, { at, sequence });
 
   // An approval must not outdate itself, so what its outcome changed, such as a field that it set, is ignored.
   const source = isPending ? command : withoutOutcomeChanges(approval, command);

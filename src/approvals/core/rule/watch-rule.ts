@@ -1,0 +1,44 @@
+import { err, ok, type Result } from '../../../base/shared/result';
+import type { ApprovalRefusal } from '../command';
+import { withoutOutcomeChanges } from '../content/outcome-changes';
+import { withOutdated } from '../content/outdated';
+import { currentFields, type FieldSource, partOf, ruleFacts } from '../fields/fields';
+import { noteFields } from '../fields/note-fields';
+import type { Approval } from '../model';
+import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
+import { meetsRule } from './evidence';
+
+/**
+ * An approval by rule watches only the fields of its rule. Once the subject stops meeting it, all steps are missing, and
+ * the approval is outdated. It stays so if the value comes back, because someone may have objected in the meantime. A
+ * new request tests the rule again.
+ */
+
+/** Whether the subject no longer meets the rule, for another reason than what the approval's outcome has changed. */
+export function stopsMeetingRule(approval: Approval, source: FieldSource): boolean {
+  const { terms, missingSteps } = approval;
+  if (missingSteps !== undefined || meetsRule(terms, source.facts)) return false;
+  return !meetsRule(terms, withoutOutcomeChanges(approval, source).facts);
+}
+
+/** Notes the values of the fields, and outdates the approval if they no longer meet its rule. */
+export function watchRule(
+  before: Approval,
+  source: FieldSource,
+  { at, sequence }: ApprovalCommandTime,
+): Result<ApprovalTransition, ApprovalRefusal> {
+  const noted = noteFields(before, withoutOutcomeChanges(before, source), sequence);
+  if (!stopsMeetingRule(before, source)) return noted.next === before ? err('unchanged') : ok(noted);
+
+  const steps = [...before.steps.keys()];
+  const testedParts = ruleFacts(before).map(partOf);
+  const fields = currentFields(noted.next).filter(({ part }) => testedParts.includes(part));
+  return ok({
+    next: withOutdated({ ...noted.next, missingSteps: steps }, at),
+    events: [...noted.events, { type: 'steps.missing', steps, fields }],
+  });
+}
+
+/** Whether Baton requests approval again once the rule isn't met, so that 300 can't become 20,000 unseen. */
+export const isRequestedAgainByBaton = ({ byRule, automatic }: Approval): boolean =>
+  byRule === true && automatic === true;
