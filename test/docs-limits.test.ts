@@ -6,7 +6,7 @@ import { MAX_COMMENT_CHARS } from '../src/approvals/core/model';
 import { MAX_KEYS } from '../src/approvals/definition/check/scope';
 import { MAX_PARTS } from '../src/approvals/definition/check/terms';
 import { MAX_FOUND } from '../src/approvals/process/step-members';
-import { MAX_STEPS } from '../src/approvals/schema/definition-contract';
+import { MAX_STEPS, MAX_TABLE_ROWS } from '../src/approvals/schema/definition-contract';
 import { startInput } from '../src/approvals/web-api/inputs';
 import { LIMITS as ON_CALL } from '../src/assignments/core/on-call/limits';
 import {
@@ -83,7 +83,16 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
   'Existing pages that a space puts under review': [RUN_LIMITS.pages, RUN_LIMITS.perDay],
 
   Steps: [MAX_STEPS],
-  'Groups in a step': [constant('src/approvals/definition/check/step.ts', 'MAX_GROUPS')],
+  'Groups in a step, or in a row of its table': [constant('src/approvals/definition/check/step.ts', 'MAX_GROUPS')],
+  'Rows in a table of approvers': [
+    MAX_TABLE_ROWS,
+    constant('src/site/subjects/conditions/check-condition.ts', 'MAX_VALUES'),
+  ],
+  'People named in a definition': [MAX_PEOPLE],
+  'Size of a definition': [
+    constant('src/approvals/definition/check-definition.ts', 'MAX_BYTES') / KB,
+    constant('src/approvals/definition/check-definition.ts', 'MAX_BYTES_WITH_ROWS') / KB,
+  ],
   Deadline: [
     constant('src/approvals/definition/check/step.ts', 'YEAR_MINUTES') / (24 * 60),
     constant('src/approvals/definition/check/step.ts', 'YEAR_MINUTES'),

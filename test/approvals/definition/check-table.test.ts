@@ -48,7 +48,7 @@ function faultsOf(parts: Parts): readonly string[] {
 
 describe('checkDefinition', () => {
   it.each<[string, Parts]>([
-    ['200 rows of five people each', withTable({ rows: rows(200, 5) })],
+    ['200 rows of ten people each', withTable({ rows: rows(200, 10) })],
     ['two tables of 200 rows', { steps: [tableStep({ rows: rows(200, 3) }), tableStep({ rows: rows(200, 3) })] }],
     ...['type', 'project', 'space', 'priority', 'field:components'].map((fact): [string, Parts] => [
       `a table by ${fact}`,

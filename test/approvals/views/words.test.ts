@@ -1,7 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import type { ApproverSource, Quorum, Scope } from '../../../src/approvals/core/definition';
+import { definedAsksText } from '../../../src/approvals/views/defined-asks';
 import { asksText, effectText, quorumText, refusedText, scopeText } from '../../../src/approvals/views/words';
 import { ANY, BEN, CLEO } from '../../support/builders';
+
+it.each([
+  ['type', 'the approver for its work type'],
+  ['space', 'the approver for its space'],
+  ['field:customfield_10104', 'the approver that a table names'],
+])('describes a table by %s without its rows', (fact, text) => {
+  const asks = { type: 'user', people: [BEN] } as const;
+
+  expect(definedAsksText({ type: 'table', fact, rows: [{ values: ['Sales'], asks }], otherwise: asks })).toBe(text);
+});
 
 describe('asksText', () => {
   it.each<[string, ApproverSource]>([

@@ -4,7 +4,7 @@ import { companyWorld } from '../../../sandbox/world/service-desk';
 import { accepted, openStory, PEOPLE, step } from '../../support/story';
 
 const examples = readFileSync('docs/reference/definitions.md', 'utf8').match(/(?<=```json)[^`]+/g) ?? [];
-const [definition, condition, ...untested] = examples.map((example) => JSON.parse(example));
+const [definition, condition, withTable, ...untested] = examples.map((example) => JSON.parse(example));
 
 it('accepts the manual’s definition and condition in the company of `npm start`', async () => {
   const story = await openStory({ world: companyWorld });
@@ -15,6 +15,15 @@ it('accepts the manual’s definition and condition in the company of `npm start
 
   expect(await story.approval()).toMatchObject({ state: 'pending' });
   expect(untested).toEqual([]);
+});
+
+it('imports the manual’s table and rule in that company, with nothing to warn of', async () => {
+  const story = await openStory({ world: companyWorld });
+  onTestFinished(() => story.sandbox.close());
+
+  const checked = accepted(await story.admin('definitions/check', { definition: JSON.stringify(withTable) }));
+
+  expect(checked).toEqual({ faults: [], file: { form: expect.anything(), missing: [], notes: [] } });
 });
 
 it('keeps the requester out of the manual’s definition, and outdates its approval after a rewrite', async () => {
