@@ -86,7 +86,7 @@ describe('a form', () => {
     const form = { ...everything, terms: { ...everything.terms, tell: { people: ['gus'] } } };
     const named = namedPeople(form);
 
-    expect(named).toHaveLength(JSON.stringify(form).match(/"(ada|ben|cleo|dora|finn|gus)"/g)?.length ?? 0);
+    expect(named).toHaveLength(JSON.stringify(form).match(/"(ada|ben|cleo|dora|finn|gus|hana|ivo)"/g)?.length ?? 0);
     for (const { field, accountId } of named) expect([valueAt(form, field)].flat()).toContain(accountId);
   });
 

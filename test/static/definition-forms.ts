@@ -62,7 +62,7 @@ export const everything: Form = {
         type: 'table',
         fact: 'field:customfield_3',
         rows: [
-          { values: ['Sales'], valueIds: [{ id: '1', name: 'Sales' }], asks: { type: 'user', people: ['gus'] } },
+          { values: ['Sales'], asks: { type: 'user', people: ['gus'] } },
           { values: ['Legal', 'Tax'], asks: { type: 'role', role: { id: '10', name: 'Lead' } } },
         ],
         otherwise: { type: 'user', people: ['hana'] },

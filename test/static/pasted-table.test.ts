@@ -14,18 +14,22 @@ const PEOPLE: Readonly<Record<string, string>> = {
   dev: 'Ellis, Dev',
   sam: 'Sam Support',
   cher: 'Cher',
+  x17: 'Ivo Berg',
   sonny: 'Sonny',
   'li.wei': 'Li Wei',
   ...Object.fromEntries(Array.from({ length: 20 }, (_, nth) => [`li.${nth}`, `Li Weiming ${nth}`])),
 };
 const GROUPS = ['finance', 'finance-leads', 'Research and Development', 'Sam Support', 'Sonny and Cher', 'sales'];
+const HIDES_ADDRESS = 'x17';
 const emailOf = (id: string): string => `${id}@example.com`;
 
 /** Like Jira, it finds more than was asked for. */
 const jira: Parameters<typeof findApprovers>[0] = {
   findPeople: async (text) =>
     Object.entries(PEOPLE)
-      .filter(([id, name]) => text.split(/[, ]+/).every((word) => has(`${name} ${emailOf(id)}`, word)))
+      .filter(([id, name]) =>
+        text.split(/[, ]+/).every((word) => has(id === HIDES_ADDRESS ? name : `${name} ${emailOf(id)}`, word)),
+      )
       .map(([id, name]) => ({ accountId: toAccountId(id), name }))
       .slice(0, 20),
   findGroups: async (text) => GROUPS.filter((name) => has(name, text)).map((name) => ({ id: `id of ${name}`, name })),
@@ -70,6 +74,7 @@ describe('the pasted text', () => {
     ['other case', 'SALES\tada lee\nlegal\tBEN CASTLE'],
     ['commas', 'Sales,"Lee, Ada"\nLegal, "Castle, Ben" '],
     ['semicolons', 'Sales;Lee, Ada\nLegal;Castle, Ben'],
+    ['commas and a tab in a name', 'Sales,Ada\tLee\nLegal,Ben Castle'],
     ['semicolons and a last tab', 'Sales;Ada Lee\t\nLegal;Ben Castle'],
     ['Excel’s line for the separator', 'sep=;\nSales;Ada Lee\nLegal;Ben Castle'],
     ['swapped columns', 'Ada Lee\tSales\nBen Castle\tLegal'],
@@ -143,6 +148,8 @@ describe('a pasted cell of approvers', () => {
     ['mailto:ada@example.com', 'ada'],
     ['Alex Kim <alex.2@example.com>', 'alex.2'],
     ['Alex Kim (alex.2@example.com)', 'alex.2'],
+    ['"Berg, Ivo" <x17@example.com>', 'x17'],
+    ['<ada@example.com>', 'ada'],
     ['Lee, Ada <ada@example.com>', 'ada'],
     ['"Lee, Ada (Sales)" <ada@example.com>, "Castle, Ben" <ben@example.com>', 'ada, ben'],
     ['Ada Lee, Ben Castle <ben@example.com>', 'ada, ben'],
@@ -171,8 +178,12 @@ describe('a pasted cell of approvers', () => {
     ['Ada Lee, Jo Doe', 'No active person, group, or role is named “Jo Doe”.'],
     ['Jo Doe, Ada Lee <ada@example.com>', 'No active person, group, or role is named “Jo Doe”.'],
     ['Ada Lee <jo@example.com>', 'Baton found no active account for jo@example.com.'],
-    ['Alex Kim', 'Several people match “Alex Kim”. Use the email address.'],
-    ['Li Wei', 'Several people match “Li Wei”. Use the email address.'],
+    [
+      'x17@example.com',
+      'Baton found no active account for x17@example.com. A profile can hide its address, so try “Name <x17@example.com>”.',
+    ],
+    ['Alex Kim', 'Several people match “Alex Kim”. Write “Alex Kim <email address>”.'],
+    ['Li Wei', 'Several people match “Li Wei”. Write “Li Wei <email address>”.'],
     ['Sam Support', '“Sam Support” can be a person or a group.'],
     ['Sonny and Cher', '“Sonny and Cher” can be one name or several.'],
     ['Ada Lee; finance', 'A row asks people, groups, or one role, so it can’t ask “Ada Lee” and “finance”.'],
@@ -234,10 +245,10 @@ describe('the table after a paste', () => {
   });
 
   it('refuses more than 200 rows before it looks anyone up', () => {
-    expect(namesInPaste(numbered(201), TARGET)).toMatchObject({ error: expect.stringContaining('have 201 rows') });
+    expect(namesInPaste(numbered(201), TARGET)).toMatchObject({ error: expect.stringContaining('makes 201 rows') });
   });
 
   it('refuses rows that don’t fit beside its own', async () => {
-    expect((await paste(numbered(199), { table })).refusal).toContain('have 201 rows');
+    expect((await paste(numbered(199), { table })).refusal).toContain('makes 201 rows');
   });
 });

@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { isSameName, nameWords } from '../../base/shared/names';
 import { inParallel } from '../../base/shared/parallel';
-import { MAX_NAME_CHARS, MAX_NAMES_AT_ONCE } from '../../base/shared/steps/name-lookup';
+import { MAX_NAME_CHARS, MAX_NAMES_AT_ONCE, readAddress } from '../../base/shared/steps/name-lookup';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import { call } from '../../features/call';
 import { findAccountsByEmails } from '../../site/people/account-search';
@@ -21,7 +21,6 @@ type NameMatches = { readonly name: string; readonly matches: readonly Match[] }
 const NAMES_AT_ONCE = 20;
 /** Jira's search returns no more, so a namesake could be missing from a list of this length. */
 const FULL_LIST = 20;
-const ADDRESS = /^[^\s@]+@[^\s@]+$/;
 const ONLY_IN_JIRA = refused('A table can’t be pasted in a Confluence space. Choose the approvers in each row.');
 
 const input = z.object({
@@ -45,26 +44,31 @@ export function createFindApproverCalls(deps: SpaceAdminDeps & { jira: Directory
 }
 
 export async function findApprovers(jira: Directory, names: readonly string[]): Promise<readonly NameMatches[]> {
-  const owners = await findOwners(
-    jira,
-    names.filter((name) => ADDRESS.test(name)),
-  );
+  const owners = await findOwners(jira, names);
   return inParallel(NAMES_AT_ONCE, names, async (name) => {
-    const people = ADDRESS.test(name) ? (owners.get(normalizeEmail(name)) ?? []) : findNamed(jira, name);
+    const address = readAddress(name)?.address;
+    const people = address === undefined ? findNamed(jira, name) : (owners.get(normalizeEmail(address)) ?? []);
     const [found, groups] = await Promise.all([people, jira.findGroups(name)]);
     const named = groups.filter((group) => isSameName(group.name, name));
     return { name, matches: [...found, ...named.map((group): Match => ({ type: 'group', ...group }))] };
   });
 }
 
-async function findOwners(jira: Directory, addresses: readonly string[]): Promise<Map<string, readonly Match[]>> {
+/** The accounts of the addresses among the texts. */
+async function findOwners(jira: Directory, texts: readonly string[]): Promise<Map<string, readonly Match[]>> {
   const names = new Map<string, string>();
   async function searchAccounts(text: string) {
     const found = await jira.findPeople(text);
     for (const { accountId, name } of found) names.set(accountId, name);
     return found.map(({ accountId }) => accountId);
   }
-  const wanted = addresses.map((each) => ({ address: normalizeEmail(each), fetchSlackName: async () => undefined }));
+  // Jira finds an account with a hidden address only by its name. Here, the pasted name takes the place of Slack's.
+  const wanted = texts
+    .flatMap((text) => readAddress(text) ?? [])
+    .map(({ address, label }) => ({
+      address: normalizeEmail(address),
+      fetchSlackName: async () => label && firstNameFirst(label),
+    }));
   const owners = await findAccountsByEmails({ fetchEmails: jira.fetchEmails, searchAccounts }, wanted);
   const toMatch = (id: string): Match => ({ type: 'user', id, name: names.get(id) ?? '' });
   return new Map([...owners].map(([address, ids]) => [address, ids.map(toMatch)]));

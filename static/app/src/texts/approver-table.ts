@@ -10,6 +10,8 @@ export const tableTexts = {
   approvers: 'Approvers',
   actions: 'Actions',
   otherwise: 'Anything else',
+  otherwiseWith: (missing: number) =>
+    missing === 0 ? 'Anything else' : plural(missing, 'Anything else (# value)', 'Anything else (# values)'),
   row: (number: number) => `row ${number}`,
   valuesOf: (field: string, number: number) => `${field} in row ${number}`,
   approversFor: (values: string) => `Approvers for ${values}`,
@@ -21,7 +23,7 @@ export const tableTexts = {
   addMissing: 'Add the missing values',
   missing: (count: number) => plural(count, '# value has no row, so it goes to', '# values have no row, so they go to'),
   noneMissing: 'Every value has a row. An empty or new one goes to',
-  noList: 'Jira lists no values here, so type or paste them. A value without a row goes to',
+  noList: 'Baton can’t list this field’s values, so type or paste them. A value without a row goes to',
   full: (most: number) => `A table can have ${most} rows. Put values with the same approvers into one row.`,
   added: (count: number) => `Added ${rows(count)}.`,
   removed: (values: string) => `Removed ${values}.`,
@@ -65,7 +67,7 @@ export const tableTexts = {
       unreadable: (number: number) => `Row ${number} has a quotation mark that isn’t closed. Nothing was added.`,
       columns: (number: number) => `Row ${number} has more than two columns. Copy only the values and the approvers.`,
       tooMany: (count: number, most: number) =>
-        `The table would have ${rows(count)}, but can have ${most}. Nothing was added. Leave out the values that can go to Anything else.`,
+        `That makes ${rows(count)}, but a table can have ${most}. Nothing was added. Leave out the values that can go to Anything else.`,
     },
     causes: {
       noValue: 'It has approvers, but no value.',
@@ -73,7 +75,9 @@ export const tableTexts = {
       unlisted: (value: string) => `Jira’s list has no “${value}”. Check the spelling.`,
       unknown: (name: string) => `No active person, group, or role is named “${name}”.`,
       unknownAddress: (address: string) => `Baton found no active account for ${address}.`,
-      namesakes: (name: string) => `Several people match “${name}”. Use the email address.`,
+      hiddenAddress: (address: string) =>
+        `Baton found no active account for ${address}. A profile can hide its address, so try “Name <${address}>”.`,
+      namesakes: (name: string) => `Several people match “${name}”. Write “${name} <email address>”.`,
       ambiguous: (name: string, kinds: readonly string[]) => `“${name}” can be ${list(kinds, { conjunction: 'or' })}.`,
       kinds: { user: 'a person', group: 'a group', role: 'a role' },
       oneOrSeveral: (text: string) => `“${text}” can be one name or several.`,

@@ -67,7 +67,7 @@ export function TermsSentence({ part }: { part: FormPart<Form> }): ReactElement 
     form: (when) => (
       <>
         <ConditionField part={when} label={texts.approveWhen.condition} />
-        <p className="secondary">{texts.approveWhen.hint}</p>
+        <p className="field secondary">{texts.approveWhen.hint}</p>
       </>
     ),
   });

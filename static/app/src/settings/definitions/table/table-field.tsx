@@ -20,7 +20,8 @@ type Change = { text: string; before: TableForm; after: TableForm };
 /** Edits a table of approvers: its field, and below it the rows. */
 export function TableField({ part }: { part: FormPart<TableForm> }): ReactElement {
   const { value: table, onChange } = part;
-  const field = capitalize(nameOfFact(table.fact, useFields().list));
+  const fields = useFields().list;
+  const field = capitalize(nameOfFact(table.fact, fields));
   const [latest, setLatest] = useState<Change>();
   const undoable = latest?.after === table ? latest : undefined;
 
@@ -30,9 +31,12 @@ export function TableField({ part }: { part: FormPart<TableForm> }): ReactElemen
   }
 
   function chooseFact(fact: string): void {
-    const after = withTableFact(table, fact);
-    if (after.rows.length < table.rows.length) change(after, texts.cleared(table.rows.length, field));
-    else onChange(after);
+    // While one field after the other is tried, the rows of the first can still come back.
+    const before = undoable && undoable.before.fact !== table.fact ? undoable.before : table;
+    const after = withTableFact(before, fact);
+    onChange(after);
+    if (after.rows.length < before.rows.length)
+      setLatest({ text: texts.cleared(before.rows.length, nameOfFact(before.fact, fields)), before, after });
   }
 
   function undo({ before }: Change): void {

@@ -1,26 +1,33 @@
-import { type ReactElement, type ReactNode, useState } from 'react';
+import { type ReactElement, type ReactNode, useContext, useState } from 'react';
 import { useFields } from '../../../form/choice-fields';
 import { nameOfFact } from '../../../form/condition';
 import { capitalize, type FormPart, problemAt } from '../../../form/part';
+import { OpeningContext } from '../../../sentence/setting';
 import { tableTexts as texts } from '../../../texts/approver-table';
+import { unlessUnfinished } from '../../../ui/unfinished';
 import type { RowApprovers, TableForm } from '../form';
+import { useTableValues } from './choices';
 import { approverNames } from './named-approvers';
+import { valuesWithoutRow } from './rows';
 import styles from './table.module.css';
 
 const FIRST_ROWS = 5;
 
-/** The table for reading. Of a long one it shows the first rows, and those with a fault. */
+/** The table for reading. Of a long one it shows the first rows, and those with a fault. In the editor, a click on a row opens its picker. */
 export function TableView({ part }: { part: FormPart<TableForm> }): ReactNode {
   const { path, value: table, faults, people } = part;
   const [isWhole, setWhole] = useState(false);
   const field = nameOfFact(table.fact, useFields().list);
+  const opening = useContext(OpeningContext);
+  // Today's values say nothing about an earlier version.
+  const missing = valuesWithoutRow(table, useTableValues(opening ? table.fact : '').list ?? []);
   if (table.fact === '') return null;
 
   const rows = table.rows.map((row, index) => ({ ...row, index, place: `${path}.rows[${index}]` }));
   const problemIn = (place: string): string | undefined => problemAt(faults, place, { deep: true });
   const shown = rows.filter(({ index, place }) => isWhole || index < FIRST_ROWS || problemIn(place) !== undefined);
   const rowOf = (place: string, title: string, asks: RowApprovers): ReactElement => (
-    <tr key={place}>
+    <tr key={place} onClick={opening && unlessUnfinished(() => opening.open(`${place}.asks`))}>
       <th scope="row">{title || '…'}</th>
       <td>
         {approverNames(asks, people.nameOf) || '…'}
@@ -29,7 +36,7 @@ export function TableView({ part }: { part: FormPart<TableForm> }): ReactNode {
     </tr>
   );
   return (
-    <table className={styles.view}>
+    <table className={styles.view} data-editable={opening !== undefined}>
       <thead>
         <tr>
           <th scope="col">{capitalize(field)}</th>
@@ -47,7 +54,7 @@ export function TableView({ part }: { part: FormPart<TableForm> }): ReactNode {
             </td>
           </tr>
         ) : null}
-        {rowOf(`${path}.otherwise`, texts.otherwise, table.otherwise)}
+        {rowOf(`${path}.otherwise`, texts.otherwiseWith(missing.length), table.otherwise)}
       </tbody>
     </table>
   );

@@ -27,9 +27,8 @@ export function namesInPaste(text: string, target: PasteTarget): Result<readonly
   const read = readPastedText(text, target);
   if (!read.ok) return read;
   const { rows } = read.value;
-  const values = new Set(rows.filter(({ value }) => !isOtherwise(value)).map(({ value }) => textKey(value)));
-  values.delete('');
-  if (values.size > MAX_TABLE_ROWS) return err(texts.refusals.tooMany(values.size, MAX_TABLE_ROWS));
+  const count = rows.filter(({ value }) => !isOtherwise(value)).length;
+  if (count > MAX_TABLE_ROWS) return err(texts.refusals.tooMany(count, MAX_TABLE_ROWS));
   return ok([...new Set(rows.flatMap(({ approvers }) => namesToLookUp(approvers)))]);
 }
 

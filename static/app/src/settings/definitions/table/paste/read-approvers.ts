@@ -1,5 +1,6 @@
 import { nameWords, normalizeText } from '../../../../../../../src/base/shared/names';
 import { err, ok, type Result } from '../../../../../../../src/base/shared/result';
+import { readAddress } from '../../../../../../../src/base/shared/steps/name-lookup';
 import { looksLikeAddress } from '../../../../people/person';
 import { tableTexts } from '../../../../texts/approver-table';
 import type { NamedApprover } from '../named-approvers';
@@ -17,7 +18,6 @@ type Found = Result<readonly NamedApprover[], readonly string[]>;
 const BETWEEN = /[;\n|]|(?<=@[^\s<>(),]+[>)])\s*(?:,|&|and\b)?|(?<=\S@[^\s<>(),]+)(?:\s*[,&/]|\s+and\b|\s)/;
 /** These can also be part of one name, as in "Lee, Ada" or "Research and Development". */
 const MAYBE_BETWEEN = /[,&/+](?=(?:[^"]*"[^"]*")*[^"]*$)(?!\S*@[^\s@]*>)|\sand\s/;
-const WITH_ADDRESS = /^(.*?)[<(](?:mailto:)?([^\s<>()]+@[^\s<>()]+)[>)]$/;
 
 /** Every text that has to be looked up before `readApprovers` can read the cell. */
 export const namesToLookUp = (cell: string): readonly string[] =>
@@ -45,9 +45,7 @@ function partsOf(piece: string): readonly string[] {
   return parts.length > 1 ? parts : [];
 }
 
-/** Of "Ada Lee <ada@example.com>", only the address counts. */
-const nameIn = (text: string): string =>
-  WITH_ADDRESS.exec(text)?.[2] ?? text.replace(/^(mailto:|@)/, '').replace(/^["“'](.*)["”']$/, '$1');
+const nameIn = (text: string): string => text.replace(/^(mailto:|@)/, '').replace(/^["“'](.*)["”']$/, '$1');
 
 function readPiece(piece: string, matches: Matches): Found {
   const asOne = readName(nameIn(piece), matches);
@@ -56,7 +54,7 @@ function readPiece(piece: string, matches: Matches): Found {
   const asSeveral = together(parts.map((part) => readName(nameIn(part), matches)));
 
   // In "Ben Castle, Ada Lee <ada@example.com>", the address stands only for the last name.
-  const label = WITH_ADDRESS.exec(piece)?.[1];
+  const label = readAddress(piece)?.label;
   if (label !== undefined) {
     const ownWords = asOne.ok ? asOne.value.flatMap(({ name }) => nameWords(name)) : [];
     return !asOne.ok || nameWords(label).every((word) => ownWords.includes(word)) ? asOne : asSeveral;
@@ -69,9 +67,15 @@ function readPiece(piece: string, matches: Matches): Found {
 function readName(name: string, matches: Matches): Found {
   const found = matches(name);
   if (found.length === 1) return ok(found);
-  if (found.length === 0) return err([looksLikeAddress(name) ? texts.unknownAddress(name) : texts.unknown(name)]);
+  if (found.length === 0) return err([whyUnknown(name)]);
   const kinds = [...new Set(found.map(({ type }) => texts.kinds[type]))];
   return err([kinds.length === 1 ? texts.namesakes(name) : texts.ambiguous(name, kinds)]);
+}
+
+function whyUnknown(name: string): string {
+  const { address, label } = readAddress(name) ?? {};
+  if (address === undefined) return texts.unknown(name);
+  return label === undefined ? texts.hiddenAddress(address) : texts.unknownAddress(address);
 }
 
 function together(results: readonly Found[]): Found {

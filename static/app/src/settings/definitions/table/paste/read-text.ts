@@ -80,7 +80,8 @@ function splitIntoCells(text: string, { isValue, isValueTitle }: Words): Result<
   const tries = [...(text.includes('\t') ? ['\t'] : []), ...inOrder].map((separator) => splitAt(separator, text));
   const pairsIn = ({ lines }: Split): readonly Line[] => lines.filter(({ cells }) => cells.filter(isFilled).length > 1);
   const [first] = tries;
-  if (text.includes('\t') && first && (!first.ok || pairsIn(first.value).length > 0)) return first;
+  const isMostlyPairs = (split: Split): boolean => pairsIn(split).length * 2 > split.lines.length;
+  if (text.includes('\t') && first && (!first.ok || isMostlyPairs(first.value))) return first;
 
   const valuesIn = (split: Split): number =>
     pairsIn(split).filter(({ cells }) => cells.some((cell) => isValue(cell) || isValueTitle(cell))).length;
