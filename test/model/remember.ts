@@ -564,7 +564,7 @@ const underRule = ({ approveWhen }: Setup, { content }: Memory, action: Action):
   approveWhen && { isAutomatic: !isRequest(action), isUntouched: amountSizeOf(content) === 'empty' };
 
 /** A request gets its steps at the start, and one more for each further department. */
-function followSteps(setup: Setup, memory: Memory, approval: Approval, shown: ShownApproval): void {
+function followSteps(setup: Setup, memory: Memory, approval: Approval, { action, shown }: Seen): void {
   const { steps, isBeside } = approval;
   for (const { of } of shown.steps.slice(steps.length)) {
     const rejecters = rejectersInSeries(memory, of, isBeside);
@@ -581,7 +581,13 @@ function followSteps(setup: Setup, memory: Memory, approval: Approval, shown: Sh
       since: 0,
     });
   }
-  for (const [index, now] of shown.steps.entries()) followDepartments(setup, memory, approval, index, now);
+  for (const [index, now] of shown.steps.entries()) {
+    // Taking a department away must not approve the request, so a step that had passed may be asked again.
+    const isAskedAgain =
+      action.do === 'set-department' && at(steps, index).status === 'approved' && now.status === 'open';
+    if (isAskedAgain) beginRound(memory, at(steps, index), 0);
+    followDepartments(setup, memory, approval, index, now);
+  }
 }
 
 /** A step starts over for a new department, with the people of its row. Objections stay. */
@@ -678,7 +684,7 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
   const approval = at(memory.approvals, n);
   const isEdited = takesEdit(setup, memory, approval, shown);
   if (isEdited) approval.content = memory.content;
-  followSteps(setup, memory, approval, shown);
+  followSteps(setup, memory, approval, seen);
   const formerStatuses = approval.steps.map(({ status }) => status);
 
   for (const [index, step] of approval.steps.entries()) {

@@ -6,8 +6,9 @@ import type { Approval, PageEditor, Step } from '../../../src/approvals/core/mod
 import type { PendingCommands } from '../../../src/approvals/core/process';
 import { type ApprovalRun, append } from '../../../src/approvals/core/run';
 import { EVE } from '../../support/builders';
+import { at } from '../memory';
 import { CORE, type Core } from './core';
-import { AMOUNT_FIELD } from './definition';
+import { AMOUNT_FIELD, DEPARTMENT_FIELD } from './definition';
 import { SEARCHES, type SetupName, search, textOf } from './search';
 
 type Input = { readonly run: ApprovalRun; readonly commands: PendingCommands; readonly fresh: FreshApprovalFacts };
@@ -67,7 +68,7 @@ const withoutFailedObjections = (approval: Approval): Approval =>
   JSON.parse(JSON.stringify(approval, (name, value) => (name === 'objectedIn' ? undefined : value)));
 
 const verdictFrom = (change: (series: readonly Approval[]) => readonly Approval[]): Partial<Core> => ({
-  verdictOf: (series, at) => CORE.verdictOf(change(series), at),
+  verdictOf: (series, now) => CORE.verdictOf(change(series), now),
 });
 
 const CLOSING_LATE: Partial<Core> = {
@@ -95,6 +96,19 @@ const DROPPING_AFTER_UNDO: Partial<Core> = {
     return CORE.processApproval(append(processed.run, { next, events: [] }), { clicks: [] }, fresh);
   },
 };
+
+/** The real core, which misreads the subject's departments after the start. */
+const withDepartments = (change: (departments: readonly string[], approval: Approval) => readonly string[]) =>
+  misled(({ run, fresh }) => {
+    const [{ reading }, fact] = [fresh, `field:${DEPARTMENT_FIELD}`];
+    const departments = reading?.state.facts[fact];
+    if (reading === undefined || departments === undefined) return {};
+    const state = { ...reading.state, facts: { ...reading.state.facts, [fact]: change(departments, run.approval) } };
+    return { fresh: { ...fresh, reading: { ...reading, state } } };
+  });
+
+const approvedDepartmentsOf = ({ steps }: Approval): string[] =>
+  steps.flatMap(({ row }) => row?.values ?? []).map(({ name }) => name);
 
 const isArchived = (each: Approval) => each.status !== 'pending' && each.shelved?.as === 'archived';
 const isLapsed = (each: Approval) => each.status === 'approved' && each.validity === 'lapsed';
@@ -487,6 +501,50 @@ const PLANTED: readonly Planted[] = [
     core: misread((approval) => ({ ...approval, unchecked: undefined })),
     finding: 'Honest: a step stays although the amount is small',
     story: 'rita: start > edit (small)',
+  },
+  {
+    fault: 'an unlisted value beside a listed one skips its step',
+    name: 'table-objections',
+    core: withDepartments((all) => (all.length > 1 ? all.filter((each) => each !== 'Legal') : all)),
+    finding: 'Complete: a department has no step',
+    story: 'rita: start > set-department (Sales and Legal)',
+  },
+  {
+    fault: 'a changed value keeps the old approval',
+    name: 'table-renewal',
+    core: withDepartments((all, approval) => (approval.status === 'approved' ? approvedDepartmentsOf(approval) : all)),
+    finding: 'Current: it is outdated or has lapsed',
+    story: `${APPROVED} > set-department (Support)`,
+  },
+  {
+    fault: 'a changed value goes to the approvers of the first row',
+    name: 'table-undo',
+    core: misled(({ fresh }) => {
+      const tables = fresh.reading?.tables?.map(({ position, table }) => {
+        const rows = table.rows.map((row) => ({ ...row, asks: at(table.rows, 0).asks }));
+        return { position, table: { ...table, rows } };
+      });
+      return { fresh: { ...fresh, reading: fresh.reading && { ...fresh.reading, tables } } };
+    }),
+    finding: 'Entitled: a person without a seat is asked',
+    story: 'rita: start > set-department (Support)',
+  },
+  {
+    fault: 'those for when no one is left are always asked',
+    name: 'instead-unneeded',
+    core: misled(({ fresh }) => {
+      const lookups = fresh.lookups.map((each) => ({ ...each, staffing: { ...each.staffing, instead: undefined } }));
+      return { fresh: { ...fresh, lookups } };
+    }),
+    finding: 'Entitled: a person without a seat is asked',
+    story: 'rita: start',
+  },
+  {
+    fault: 'the author is enough in a step that has people for when no one is left',
+    name: 'instead-of-author',
+    core: misread((approval) => ({ ...approval, authors: undefined })),
+    finding: 'Entitled: a person without a seat is asked',
+    story: 'rita: start',
   },
 ];
 
