@@ -257,6 +257,7 @@ export const PROCESSES = {
     ],
     edits: ['large'],
     plays: ['start', 'edit', 'approve', 'reject', 'undo', 'cancel', 'wait'],
+    depth: 4,
   }),
   'rule-forgotten-amount': rule({
     steps: [

@@ -1,5 +1,6 @@
 /** The rules of the product that the explorer drives. A test plants a fault by wrapping one of them. */
 import { may } from '../../../src/approvals/core/authority';
+import { start } from '../../../src/approvals/core/commands/start';
 import { changedSinceAsked } from '../../../src/approvals/core/content/edit-log';
 import { triggerOf } from '../../../src/approvals/core/content/trigger';
 import { extendDeadlines } from '../../../src/approvals/core/deadlines/extend';
@@ -24,6 +25,7 @@ import {
 import { arrivalsIn } from '../../../src/approvals/process/arrivals';
 
 export const CORE = {
+  start,
   processApproval,
   doHousekeeping,
   extendDeadlines,

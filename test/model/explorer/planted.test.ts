@@ -110,6 +110,14 @@ const withDepartments = (change: (departments: readonly string[], approval: Appr
 const approvedDepartmentsOf = ({ steps }: Approval): string[] =>
   steps.flatMap(({ row }) => row?.values ?? []).map(({ name }) => name);
 
+/** The real core, whose rule overlooks the series' other requests with this status. */
+const overlooking = (overlooked: Approval['status']): Partial<Core> => ({
+  start(definition, request, now) {
+    const onSubject = request.onSubject?.filter(({ status }) => status !== overlooked);
+    return CORE.start(definition, { ...request, onSubject }, now);
+  },
+});
+
 const isArchived = (each: Approval) => each.status !== 'pending' && each.shelved?.as === 'archived';
 const isLapsed = (each: Approval) => each.status === 'approved' && each.validity === 'lapsed';
 
@@ -527,7 +535,52 @@ const PLANTED: readonly Planted[] = [
       return { fresh: { ...fresh, reading: fresh.reading && { ...fresh.reading, tables } } };
     }),
     finding: 'Entitled: a person without a seat is asked',
-    story: 'rita: start > set-department (Support)',
+    story: `${APPROVED} > set-department (Support) > ben: undo #1`,
+  },
+  {
+    fault: 'the rule ignores a rejection',
+    name: 'rule',
+    core: overlooking('rejected'),
+    finding: 'Heard: the rule approved past an objection',
+    story: 'rita: start > ben: reject #1 > edit (small) > rita: start',
+  },
+  {
+    fault: 'the rule ignores a request for changes that was cancelled away',
+    name: 'rule',
+    core: overlooking('cancelled'),
+    finding: 'Heard: the rule approved past an objection',
+    story: 'rita: start > ben: request-changes #1 > edit (small) > rita: restart #1',
+  },
+  {
+    fault: 'the rule ignores an open request',
+    name: 'rule-objections',
+    core: overlooking('pending'),
+    finding: 'Heard: the rule approved beside an open request',
+    story: 'edit (small) > edit (large) > rita: start > edit (large) > rita: start',
+  },
+  {
+    fault: 'the rule takes an empty amount for zero',
+    name: 'rule-not',
+    core: {
+      start: (definition, request, now) =>
+        CORE.start(definition, { ...request, facts: { [`field:${AMOUNT_FIELD}`]: ['0'], ...request.facts } }, now),
+    },
+    finding: 'Complete: the rule approved without evidence',
+    story: 'rita: start',
+  },
+  {
+    fault: 'the rule misses that an amount has grown',
+    name: 'rule-automatic',
+    core: TAKING_AMOUNTS_FOR_SMALL,
+    finding: 'Started: an amount outgrew the rule, and did not go to the approvers once',
+    story: 'edit (small) > label > edit (large)',
+  },
+  {
+    fault: 'the rule is not tested again when a forgotten amount arrives',
+    name: 'rule-forgotten-amount',
+    core: IGNORING_SERIES,
+    finding: 'Honest: people are asked although the rule is true',
+    story: 'rita: start > edit (small)',
   },
   {
     fault: 'those for when no one is left are always asked',

@@ -17,6 +17,7 @@ export function showApproval(core: Core, approval: Approval, { definition, isBes
     isBeside,
     follows: follows && Number(follows.slice('apr-'.length)),
     outcome: status === 'pending' ? undefined : status,
+    isByRule: approval.byRule,
     steps: steps.map((step, index) => ({ ...showStep(core, approval, step, index), of: positionIn(definition, step) })),
   };
 }

@@ -7,7 +7,6 @@ import { applyFactsBeforeLookups } from '../../../src/approvals/core/apply-facts
 import type { ApprovalCommand } from '../../../src/approvals/core/command';
 import { lacksConditions } from '../../../src/approvals/core/commands/conditions/adopt-conditions';
 import { questionsIn } from '../../../src/approvals/core/commands/questions';
-import { start } from '../../../src/approvals/core/commands/start';
 import { seenOf } from '../../../src/approvals/core/content/seen';
 import { withImpliedWatch } from '../../../src/approvals/core/content/watch-policy';
 import { nextRequesterCheckAt, nextTickAt } from '../../../src/approvals/core/deadlines/clock';
@@ -23,6 +22,7 @@ import {
   isHousekeeping,
   needsRole,
 } from '../../../src/approvals/core/person-command';
+import { isRequestedAgainByBaton } from '../../../src/approvals/core/rule/watch-rule';
 import { type ApprovalRun, append, applyAll, eventsOf, startRun } from '../../../src/approvals/core/run';
 import { inScope } from '../../../src/approvals/core/scope';
 import type { CarriedOver } from '../../../src/approvals/core/steps/chosen';
@@ -369,13 +369,13 @@ export function createWorld(played: Played, core: Core) {
   function begin(play: Play, site: Site, how: Beginning): boolean {
     const n = play.approvals.length;
     const { definition } = site;
-    const earlier = hasEditors || hasSilence ? play.approvals : [];
+    const earlier = hasEditors || hasSilence || played.approveWhen ? play.approvals : [];
     const what = `start ${n} ${definition.id} ${JSON.stringify(how)} ${earlier.map((each) => each.serial)}`;
     const settled = once(play, what, () => {
       const { state, content: basis } = site.read(play);
       const about = { ...state, chosen: chosenIn(site), automatic: false, ...how, id: idAt(n), basis };
       const started = inScope(definition.scope, state.subject)
-        ? start(withImpliedWatch(definition, state), about, play.at)
+        ? core.start(withImpliedWatch(definition, state), { ...about, onSubject: statesOf(play) }, play.at)
         : undefined;
       if (!started?.ok) return undefined;
       const next = withEditorsAtStart(play, site, withRejectersAtStart(play, started.value.next));
@@ -438,7 +438,20 @@ export function createWorld(played: Played, core: Core) {
     if (played.isAutomatic)
       play.past = [{ id: `${play.at}`, at: play.at, facts: first.read(play).state.facts }, ...play.past];
     Object.assign(play, changed);
-    return processAll(play, tracksSubject);
+    const before = statesOf(play);
+    processAll(play, tracksSubject);
+    if (played.approveWhen) requestIfOutgrown(play, before);
+    return true;
+  }
+
+  /** An approval by rule that had started by itself is requested again once it is outdated. */
+  function requestIfOutgrown(play: Play, before: readonly Approval[]): void {
+    const all = statesOf(play);
+    const isOutgrown = (each: Approval, n: number) =>
+      isRequestedAgainByBaton(each) &&
+      each.outdatedAt !== at(before, n).outdatedAt &&
+      successorsOf(each, all).length === 0;
+    if (all.some(isOutgrown) && !all.some(isPending)) begin(play, first, { requester: RITA, automatic: true });
   }
 
   /** The record stays as it is until Baton next reads the subject. */
@@ -662,9 +675,12 @@ const toRow = ({ step, to, round, at: createdAt }: Request): Notification =>
     slack: isExternal(to) ? undefined : slackUserOf(to),
   });
 
-/** A deadline that approves reads the subject's approvals as they are then. */
-const seriesFor = (world: World, { steps }: Approval): World['approvals'] | undefined =>
-  steps.some((step) => silenceClockOf(step) !== undefined && isExpired(step, world.at)) ? world.approvals : undefined;
+/** A deadline that approves reads the subject's approvals as they are then, and so does an open request with a rule. */
+const seriesFor = (world: World, { status, steps, terms }: Approval): World['approvals'] | undefined =>
+  (status === 'pending' && terms.approveWhen) ||
+  steps.some((step) => silenceClockOf(step) !== undefined && isExpired(step, world.at))
+    ? world.approvals
+    : undefined;
 
 const isPending = ({ status }: Approval): boolean => status === 'pending';
 const tracksSubject = ({ status }: Approval): boolean => status === 'pending' || status === 'approved';
