@@ -85,6 +85,8 @@ const ILLEGAL_STEPS: Record<keyof typeof STEP_RULES, object> = {
   'noConsent only if expired': { noConsent: 'stuck' },
   'unreached needs not-reached': { ...EXPIRED, unreached: [0] },
   'winner needs vote': { winner: 0 },
+  'a row has values unless it is retired': { row: { values: [] } },
+  'a retired row is left out for good': { row: { values: [], isRetired: true } },
   'isConditionUnknown only if left out': { isConditionUnknown: true },
 };
 

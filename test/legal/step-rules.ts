@@ -22,6 +22,10 @@ export const STEP_RULES = {
   'winner needs vote': ({ winner, vote }) => needs(winner, vote),
   'isConditionUnknown only if left out': ({ isConditionUnknown, status }) =>
     needs(isConditionUnknown, status === 'left-out'),
+  'a row has values unless it is retired': ({ row }) =>
+    row === undefined || together(row.isRetired, !row.values.length),
+  'a retired row is left out for good': ({ row, status, when }) =>
+    needs(row?.isRetired, status === 'left-out' && !when),
 } satisfies Rules<Flat<Step>>;
 
 export const APPROVER_RULES = {

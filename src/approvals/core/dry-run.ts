@@ -19,6 +19,8 @@ export type DryRunStep = {
   readonly delivery?: Delivery;
   /** The step's condition in words, with the values that skip the step. */
   readonly condition?: string;
+  /** Why this row of the step's table applies. */
+  readonly row?: string;
   /** `awayUntil` is set if no one stands in for the person. */
   readonly people: readonly (Staffing['people'][number] & {
     readonly awayUntil?: Instant;

@@ -4,6 +4,7 @@ import { capitalizeUnnamedIn } from '../../messaging/blocks/unnamed';
 import { mailTime } from '../../messaging/templates/mail';
 import { formatPhrase } from '../../messaging/templates/phrase';
 import { ownEarlierRemark, portalNoteFor } from '../core/steps/remarks';
+import { numberedNameOf } from '../core/table/labels';
 import { decidedText } from '../core/words';
 import { decisionsIn } from '../notify/messages/message';
 import { lateFileNotes, pastRejectionNotes } from '../notify/remarks';
@@ -25,7 +26,7 @@ export function renderDecisions(context: ExternalPageContext, reader: PersonId):
   const { steps } = approval;
   const shownAs = namesShownTo(context, reader);
   const lines = decisionsIn(steps).map(({ id, decider, decision, step }) => {
-    const stepName = steps.length > 1 ? html`<bdi>${step.name}</bdi>: ` : NOTHING;
+    const stepName = steps.length > 1 ? html`<bdi>${numberedNameOf(steps, step)}</bdi>: ` : NOTHING;
     const onBehalf = decider === id ? NOTHING : html` for <bdi>${shownAs(id)}</bdi>`;
     return html`<li>${stepName}<bdi>${capitalizeUnnamedIn(shownAs(decider))}</bdi> ${decidedText(step.vote, decision)}${onBehalf} on ${mailTime(decision.at, deadlineZoneOf(approval, step))}</li>`;
   });

@@ -47,6 +47,7 @@ function whyNotAsked(approval: Approval, step: Step, person: PersonId): string |
   const isForOthers = step.approvers.length > 0 && !readersOf(step).has(person);
   if (isForOthers && approval.steps.some((otherStep) => hasOpened(otherStep) && readersOf(otherStep).has(person)))
     return undefined;
+  if (step.row?.isRetired) return 'The step was skipped, because the value that it was asked for was removed.';
   if (step.status === 'left-out') return 'The step was skipped, because its condition didn’t apply.';
   if (!hasOpened(step)) {
     return approval.status === 'pending' ? 'The step hasn’t started yet.' : 'The approval ended before this step.';

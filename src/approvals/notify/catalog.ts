@@ -455,6 +455,7 @@ export const approvalCatalog = defineCatalog('approval', VARIABLES, ENTRIES, {
     'customer-changes': { 'customer-resubmitted': 'The customer’s note', 'customer-changes-undone': 'Undone' },
     changed: {
       'changed-undecided': 'Before deciding',
+      'changed-row': 'A table’s field',
       'changed-asked-again': 'Asked again',
       'changed-by-approver': 'By an approver',
     },

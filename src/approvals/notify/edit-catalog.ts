@@ -24,6 +24,14 @@ export const EDIT_ENTRIES = {
     body: `{{#isApproved}}That didn’t reset the approval. You’ll get no message about further edits until it is approved again.{{/isApproved}}{{^isApproved}}${CHANGED}. That didn’t reset any decisions.{{/isApproved}}`,
     example: OPEN,
   },
+  'changed-row': {
+    name: 'Content changed, in a table’s field',
+    reader: 'Requester, approvers',
+    variables: [...COMMON, 'changes'],
+    label: 'Content changed',
+    body: `${CHANGED}. That can change who is asked. Decisions in other steps still count.`,
+    example: OPEN,
+  },
   'changed-asked-again': {
     name: 'Content changed, asked again',
     reader: 'Requester',

@@ -20,6 +20,7 @@ import type { PortalReply } from '../core/customer-asks';
 import { isDirect } from '../core/direct';
 import type { Approval } from '../core/model';
 import { chosenFor } from '../core/steps/chosen';
+import { withRowLabels } from '../core/table/labels';
 import { realRequestersOf } from '../core/turns/passive-editors';
 import type { Definitions } from '../definition/definitions';
 import { findArchivedDefinitions } from './archived';
@@ -170,7 +171,7 @@ async function renderListLine(
 }
 
 async function renderEmail(rendering: Rendering, context: RenderContext): ReturnType<Texts['email']> {
-  const view = viewFor(rendering.approval, context.row);
+  const view = withRowLabels(viewFor(rendering.approval, context.row));
   const { message, contextWithNames, link, company } = await prepareMessage(rendering, context, {
     isEmail: true,
     view,

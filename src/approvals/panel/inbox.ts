@@ -13,6 +13,7 @@ import { seenOf } from '../core/content/seen';
 import { isDirect } from '../core/direct';
 import type { CommandCaller } from '../core/model';
 import { rejectionsIn, remarksBefore } from '../core/steps/remarks';
+import { rowLabelOf } from '../core/table/labels';
 import { earlierApprovalsKey } from '../core/verdict/earlier-approvals';
 import { keepsEarlier } from '../core/verdict/follow-up';
 import type { ApprovalCard } from '../notify/card';
@@ -152,7 +153,7 @@ function toEntry(waiting: View<WaitingApproval>, viewer: Viewer, hasFix = false)
     isDirect: isDirect(approval.definition) || undefined,
     requester: approval.requester,
     step: index,
-    stepName: step.name,
+    stepName: rowLabelOf(approval.steps, approval.steps[index] ?? step),
     isOnlyStep: approval.steps.length === 1 || waiting.type === 'follow-up' || undefined,
     since: waitingSince(waiting),
     dueAt,

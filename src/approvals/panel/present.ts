@@ -6,6 +6,7 @@ import { inParallel } from '../../base/shared/parallel';
 import { REASONS } from '../../features/history/reasons';
 import type { Viewer } from '../../site/subjects/viewer';
 import { readersOf } from '../core/steps/steps';
+import { withRowLabels } from '../core/table/labels';
 import type { ApprovalServices } from '../services';
 import { readComments } from '../store/entries';
 import type { StoredApproval } from '../store/store';
@@ -52,7 +53,7 @@ function createPresentation({
         loadFailedActions(notifications, record.state, viewer, at),
       ]);
       const may = role === undefined ? actionsWithoutRole : allowedActionsOf(record.state, { id: viewer, role }, at);
-      const view = toApprovalView(record.state, {
+      const view = toApprovalView(withRowLabels(record.state), {
         at,
         may,
         viewer,

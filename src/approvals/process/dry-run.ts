@@ -22,6 +22,7 @@ import { awayUntil } from '../core/steps/stand-in';
 import { groupsOf, toOpenStep } from '../core/steps/steps';
 import type { Confinement } from '../definition/space/confinement';
 import { stepConditionText } from '../notify/words/step-condition';
+import { stepRowText } from '../notify/words/step-row';
 import type { ApproverLookup } from './approver-lookup';
 
 const MAX_CONCURRENT = 4;
@@ -87,7 +88,8 @@ export function createDryRun({
     const step = approval.steps[index];
     if (step === undefined) return undefined;
     const condition = step.when && stepConditionText(step.when, state, step);
-    const outline = { step, group, condition, delivery: step.delivery ?? approval.terms.delivery };
+    const row = step.row && stepRowText(step.row, state);
+    const outline = { step, group, condition, row, delivery: step.delivery ?? approval.terms.delivery };
     const lookup = await approverLookup.lookUp(approval, index, state, listAgeMs);
     // A step whose people have yet to be chosen isn't stuck.
     const isUnchosen = step.asks.type === 'chosen' && step.approvers.length === 0;

@@ -160,7 +160,7 @@ const row = optionalLazy(() =>
      * empty `name` stands for no value, or one that Baton can't read.
      */
     values: z.array(z.object({ name: anyText, id: optionalText, isUnlisted: optionalTrue })),
-    /** Set if the step was left out because its values have gone. It then has no `values`, and no `when`. */
+    /** Set if the step was left out because its values have gone. It then has no `values` or `when`, and asks no one. */
     isRetired: optionalTrue,
   }),
 );

@@ -9,6 +9,8 @@ import { MAX_PEOPLE } from '../core/definition';
 import { asUnchecked, type DryRun, type DryRunProblem, type DryRunStep } from '../core/dry-run';
 import { needsPeople } from '../core/steps/chosen';
 import { isNamingProblem, type NamingProblem } from '../core/steps/naming-problems';
+import { rowLabelOf } from '../core/table/labels';
+import { lacksRow } from '../core/table/rows';
 import { excludedText, stuckText } from '../core/words';
 import type { DeliveryPreview, PreviewDelivery } from './delivery-preview';
 import type { DryRunView } from './editor-contract';
@@ -34,9 +36,9 @@ const PROBLEMS: Record<Exclude<DryRunProblem, NamingProblem>, string> = {
   unchecked: 'Baton ran out of time before it could look up this step’s approvers.',
 };
 
-export const dryRunProblemText = (problem: DryRunProblem, { asks }: DryRunStep['step']): string =>
-  isNamingProblem(problem) || (problem === 'nobody-to-ask' && asks.type === 'field')
-    ? stuckText('This step', problem, [], asks)
+export const dryRunProblemText = (problem: DryRunProblem, step: DryRunStep['step']): string =>
+  isNamingProblem(problem) || (problem === 'nobody-to-ask' && (step.asks.type === 'field' || lacksRow(step)))
+    ? stuckText('This step', problem, [], step.asks)
     : PROBLEMS[problem];
 
 type Deps = { clock: Clock; previewDelivery: PreviewDelivery };
@@ -44,7 +46,9 @@ type Deps = { clock: Clock; previewDelivery: PreviewDelivery };
 /** Looks up how people are reached, a portion at a time. The steps for which no time is left say so. */
 export async function buildDryRunView(run: DryRun, subject: Subject, deps: Deps): Promise<DryRunView> {
   const { key, title, url, kind } = subject;
-  const portions = inPortions(run.steps);
+  const plain = run.steps.map(({ step }) => step);
+  const labeled = run.steps.map((each) => ({ ...each, step: { ...each.step, name: rowLabelOf(plain, each.step) } }));
+  const portions = inPortions(labeled);
   const steps = await inParallel(1, portions, (portion) => {
     const isLate = portion !== portions[0] && isTimeUp(deps.clock);
     return buildStepViews(isLate ? portion.map(asUnchecked) : portion, subject, deps);

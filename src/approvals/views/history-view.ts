@@ -11,6 +11,8 @@ import type { Vote } from '../core/definition';
 import type { ApprovalEvent, HistoryPage } from '../core/event';
 import type { Approval } from '../core/model';
 import { actingRequester } from '../core/steps/stand-in';
+import { withNumberedRows } from '../core/table/labels';
+import { changesTableField } from '../core/table/rows';
 import { shownReason } from '../core/turns/editor-seats';
 import { deadlockCauseText, decidedText, excludedText, noConsentText, VIA } from '../core/words';
 import { colleaguesAddresses } from '../notify/words/addresses';
@@ -58,7 +60,7 @@ export function toHistoryView(
 function textWithQuote(approval: Approval, event: ApprovalEvent, sequence: number): TextWithPeople {
   // The quotes of a change already name the parts that changed.
   if (event.type === 'content.changed' && event.changes.length > 0)
-    return splitAtPeople([...quotedChanges(approval, event, sequence), CHANGED[event.meaning]].join(' '));
+    return splitAtPeople([...quotedChanges(approval, event, sequence), meaningText(approval, event)].join(' '));
   return [...historyText(approval, event), ...quoteIn(approval, event, sequence)];
 }
 
@@ -107,7 +109,10 @@ const person = (id: PersonId) => ({ person: id });
 const people = (ids: readonly PersonId[]): TextWithPeople =>
   ids.flatMap((id, index) => (index === 0 ? [person(id)] : [', ', person(id)]));
 
-export function historyText(approval: Approval, event: ApprovalEvent): TextWithPeople {
+export const historyText = (approval: Approval, event: ApprovalEvent): TextWithPeople =>
+  eventText(withNumberedRows(approval), event);
+
+function eventText(approval: Approval, event: ApprovalEvent): TextWithPeople {
   const step = 'step' in event ? `“${approval.steps[event.step]?.name ?? event.step + 1}”` : '';
   switch (event.type) {
     case 'approval.started':
@@ -196,7 +201,7 @@ export function historyText(approval: Approval, event: ApprovalEvent): TextWithP
     case 'steps.moved':
       return [startedOverText(approval, event)];
     case 'content.changed':
-      return [changedText(event)];
+      return [changedText(approval, event)];
     case 'subject.closed':
       return [`${subjectClosedText(event)}, so reminders and escalation paused`];
     case 'sharing.stopped':
@@ -346,10 +351,15 @@ function remindedText({ questions }: Approval, { by }: EventOf<'step.reminded'>,
   return by.type === 'account' ? [person(by.accountId), ` reminded ${whom}`] : [`Baton reminded ${whom}`];
 }
 
-const changedText = ({ changes, meaning }: EventOf<'content.changed'>): string =>
-  changes.length === 0
+const meaningText = (approval: Approval, { changes, meaning }: EventOf<'content.changed'>): string =>
+  meaning === 'tell' && changesTableField(approval, changes)
+    ? 'Decisions in other steps still count.'
+    : CHANGED[meaning];
+
+const changedText = (approval: Approval, event: EventOf<'content.changed'>): string =>
+  event.changes.length === 0
     ? 'The change to the content was undone'
-    : `The content changed: ${changes.map(partName).join(', ')}. ${CHANGED[meaning]}`;
+    : `The content changed: ${event.changes.map(partName).join(', ')}. ${meaningText(approval, event)}`;
 
 function closedText(approval: Approval, { by, outcome }: EventOf<'approval.closed'>): TextWithPeople {
   if (outcome === 'cancelled' && by.type === 'account') return [person(by.accountId), ' cancelled the approval'];

@@ -28,7 +28,7 @@ const stepAnswer = z.object({
   name: z.string(),
   state: withDescription(
     z.enum(['waiting', 'resolving', 'open', 'returned', 'approved', 'rejected', 'skipped', 'left-out', 'expired']),
-    '`resolving`: its approvers are being looked up. `returned`: changes requested. `left-out`: its condition did not apply.',
+    '`resolving`: its approvers are being looked up. `returned`: changes requested. `left-out`: its condition did not apply, or the value that its table’s row was asked for is gone.',
   ),
   dueAt: z.optional(time),
   deadlock: withDescription(z.optional(z.string()), 'Why an open step is stuck.'),

@@ -19,6 +19,7 @@ import { type Definition, looksLikeId, MAX_PEOPLE } from '../core/definition';
 import { DIRECT, isDirect } from '../core/direct';
 import type { Approval } from '../core/model';
 import { inScope } from '../core/scope';
+import { withRowLabels } from '../core/table/labels';
 import { scriptVerdictOf } from '../core/verdict/for-scripts';
 import type { Definitions } from '../definition/definitions';
 import type { RefreshApprovals } from '../events/current-approvals';
@@ -224,7 +225,11 @@ export function createOperations(deps: Deps) {
 
   /** Nothing needs to be hidden here, because a caller without access is told that the approval doesn't exist. */
   const storedAnswerOf = (approval: Approval, onSubject: readonly Approval[], comments?: Comments): ApprovalAnswer =>
-    toApprovalAnswer(approvalView(approval, 'yes'), scriptVerdictOf(approval, onSubject, deps.clock.now()), comments);
+    toApprovalAnswer(
+      withRowLabels(approvalView(approval, 'yes')),
+      scriptVerdictOf(approval, onSubject, deps.clock.now()),
+      comments,
+    );
 
   async function refreshAndAnswer(approval: Approval, comments?: Comments): Promise<ApprovalAnswer> {
     const onSubject = await refreshIfHolding(await loadApprovals(approval.subject), ({ id }) => id === approval.id);

@@ -96,7 +96,7 @@ it.each([
 ])('keeps the text that an older record has for %s until the value changes', (part, text) => {
   const approval = {
     subject: { kind: 'work-item' },
-    steps: [{ when: { op: 'exists', fact: `field:${part}` } }],
+    steps: [{ asks: { type: 'page-owner' }, when: { op: 'exists', fact: `field:${part}` } }],
     terms: { changes: {} },
     fields: { atStart: [{ part, text }] },
   };

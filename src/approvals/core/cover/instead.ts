@@ -6,6 +6,7 @@ import { eligibleStaffing } from '../steps/eligibility';
 import { mergeApprovers } from '../steps/merge-approvers';
 import { areEnough, countSeats, isInsteadSeat, seatsIn, seatsOnOpening } from '../steps/quorum';
 import { hasInsteadSeats } from '../steps/steps';
+import { lacksRow } from '../table/rows';
 import { askedEditorsOf, withEditorsMarked } from '../turns/asked-editors';
 import { authorsToSpare } from './spared-people';
 
@@ -23,7 +24,8 @@ const NO_ONE_LEFT: readonly Staffing['problem'][] = ['nobody-to-ask', 'nobody-ac
 /** Whether a lookup that has found the step's `own` approvers must also look up those of `instead`. */
 export function mayAskInstead(approval: Approval, index: number, own: Staffing): boolean {
   const step = approval.steps[index];
-  if (step?.instead === undefined) return false;
+  // A step that lacks its rows has approvers, whom Baton can't ask.
+  if (step?.instead === undefined || lacksRow(step)) return false;
   const eligible = eligibleStaffing(approval, index, own);
   if (eligible.problem !== undefined && !NO_ONE_LEFT.includes(eligible.problem)) return false;
   return haveActed(step) || !areOwnApproversEnough({ approval, index, step }, eligible);
@@ -32,6 +34,7 @@ export function mayAskInstead(approval: Approval, index: number, own: Staffing):
 /** Whether the step is stuck for a reason that the option would have prevented. */
 export function wouldInsteadHelp(step: Step): boolean {
   if (step.status !== 'open' || step.instead !== undefined || step.quorum.type === 'named') return false;
+  if (lacksRow(step)) return false;
   const reason = step.deadlock?.reason;
   if (reason !== 'quorum-out-of-reach') return NO_ONE_LEFT.some((problem) => problem === reason);
   return !canMeetQuorum(step, { seats: seatsIn(step.approvers), places: countSeats(step) });

@@ -2,7 +2,7 @@ import type { Instant, PersonId } from '../../../base/shared/brand';
 import type { Approval, Step } from '../model';
 import { roundOf } from '../steps/steps';
 import { objectorsInOtherRows } from '../table/row-objections';
-import { indexesByDefinedStep, isSameDefinedStep, withOtherRows } from '../table/rows';
+import { isSameDefinedStep, stepsByDefinedStep, withOtherRows } from '../table/rows';
 import { seriesOf } from '../verdict/verdict';
 import {
   consentsInRound,
@@ -87,9 +87,7 @@ function rejectersIn({ step, startedAt }: Namesake, series: readonly Approval[])
  */
 function counterpartsOf(step: Step, approval: Approval, other: Approval): readonly Step[] {
   const [own = [], others = []] = [approval, other].map(({ steps }) =>
-    indexesByDefinedStep(steps)
-      .map((indexes) => indexes.flatMap((index) => steps[index] ?? []))
-      .filter(([first]) => first?.name === step.name),
+    stepsByDefinedStep(steps).filter(([first]) => first?.name === step.name),
   );
   const isCounterpart = (rank: number) => own.length !== others.length || isSameDefinedStep(step, own[rank]?.[0]);
   return others.filter((_, rank) => isCounterpart(rank)).flat();

@@ -1,6 +1,7 @@
 import type { DefinitionId, Instant } from '../../../base/shared/brand';
 import type { Approval, Step } from '../model';
 import { isRunning } from '../steps/waiting';
+import { stepsByDefinedStep } from '../table/rows';
 
 /** With fewer decided steps, the "9 in 10" figure would just be the slowest step. */
 const MIN_FOR_PERCENTILE = 10;
@@ -49,7 +50,10 @@ const slowestOf = ({ steps }: DefinitionTimes): number => Math.max(...steps.map(
 function definitionTimesOf(approvals: readonly Approval[], since: Instant): DefinitionTimes {
   const newest = approvals.reduce((a, b) => (b.definition.version > a.definition.version ? b : a));
   const tallies = new Map<string, Tally>();
-  for (const [index, step] of approvals.flatMap(({ steps }) => [...steps.entries()])) {
+  const placed = approvals.flatMap(({ steps }) =>
+    stepsByDefinedStep(steps).flatMap((rows, index) => rows.map((step) => ({ index, step }))),
+  );
+  for (const { index, step } of placed) {
     const key = `${index}:${step.name}`;
     const tally = tallies.get(key) ?? { index, name: step.name, durations: [], open: 0 };
     const duration = durationOf(step, since);
@@ -78,7 +82,7 @@ function summarize({ index, name, durations, open }: Tally, newest: Approval): S
   return {
     index,
     name,
-    isFormer: newest.steps[index]?.name !== name,
+    isFormer: stepsByDefinedStep(newest.steps)[index]?.[0]?.name !== name,
     decided,
     open,
     medianMs: lowerMiddle === undefined || upperMiddle === undefined ? undefined : (lowerMiddle + upperMiddle) / 2,

@@ -3,13 +3,12 @@ import type { SubjectFacts } from '../../../site/subjects/core/model';
 import { furthestReachedIndex, scheduleSteps } from '../commands/conditions/schedule-steps';
 import { withoutUnchecked } from '../content/unchecked';
 import type { Approval, Step } from '../model';
-import { resetToObjections } from '../steps/foreign-seats';
-import { askLater, withoutKeptRejections } from '../steps/round';
+import { resetToObjections, withoutSeat } from '../steps/foreign-seats';
 import { isObjection, isPassed, termsOf } from '../steps/steps';
 import { type ApprovalTransition, andThen, withStep } from '../transition';
 import { awaitsResubmission, rowEvent, valuesLeftIn } from './change-rows';
 import { uncoveredValues } from './coverage';
-import { type IndexedRow, liveRowsOf, type TableSteps, tablesIn } from './rows';
+import { type IndexedRow, liveRowsOf, NO_ONE, type TableSteps, tablesIn } from './rows';
 import { valuesIn } from './values';
 
 /**
@@ -53,10 +52,15 @@ const hasOwnObjection = (step: Step): boolean =>
       hasObjected || objectedIn !== undefined || (decision !== undefined && isObjection(step, decision)),
   );
 
-/** Without its condition, the step never joins again by that. Only a new value can put it back to use. */
+/** Without its condition and approvers, the step never joins again by that. Only a new value can put it back to use. */
 function retire(approval: Approval, table: TableSteps, { index, step }: IndexedRow, at: Instant): ApprovalTransition {
   const retired: Step = {
-    ...termsOf(askLater(withoutKeptRejections(step), at)),
+    ...termsOf(step),
+    asks: NO_ONE,
+    approvers: step.approvers.map((seat) => withoutSeat(seat, seat.left?.at ?? at)),
+    places: undefined,
+    excluded: [],
+    barred: undefined,
     when: undefined,
     row: { ...step.row, values: [], isRetired: true },
     status: 'left-out',

@@ -1,4 +1,5 @@
 import { factsOf } from '../../../site/subjects/core/condition';
+import { fieldOf } from '../../../site/subjects/core/fact-fields';
 import type { ApproverSource, StepDefinition } from '../definition';
 import type { Step, StepRow } from '../model';
 
@@ -54,11 +55,14 @@ export function indexesByDefinedStep(steps: readonly Step[]): readonly (readonly
   return [...new Set(places)].map((place) => places.flatMap((each, index) => (each === place ? [index] : [])));
 }
 
+export const stepsByDefinedStep = (steps: readonly Step[]): readonly (readonly Step[])[] =>
+  indexesByDefinedStep(steps).map((indexes) => indexes.flatMap((index) => steps[index] ?? []));
+
 /** Asked in place of rows that don't fit into the approval, or whose table is gone. The step is then stuck. */
 export const NO_ONE: ApproverSource = { type: 'user', people: [] };
 
 export const lacksRow = ({ row, asks }: Pick<Step, 'row' | 'asks'>): boolean =>
-  row !== undefined && asks.type === 'user' && asks.people.length === 0;
+  row !== undefined && !row.isRetired && asks.type === 'user' && asks.people.length === 0;
 
 /** A step of a definition or of an approval. */
 export type TestingStep = Pick<StepDefinition, 'when' | 'asks'> & Pick<Step, 'row'>;
@@ -69,9 +73,14 @@ export function factsTestedBy({ when, asks, row }: TestingStep): readonly string
   return [...(tableFact === undefined ? [] : [tableFact]), ...(when === undefined ? [] : factsOf(when))];
 }
 
+export const changesTableField = (
+  { steps }: { readonly steps: readonly Step[] },
+  changes: readonly { readonly part: string }[],
+): boolean => steps.some(({ row }) => row !== undefined && changes.some(({ part }) => part === fieldOf(row.fact)));
+
 /** For a reader who may not learn which row applied. */
 export const withoutRowValues = <S extends Step>(step: S) =>
-  ({ ...step, row: step.row && { ...step.row, values: [] } }) as WithoutRowValues<S>;
+  (step.row === undefined ? step : { ...step, row: { ...step.row, values: [] } }) as WithoutRowValues<S>;
 
 export type WithoutRowValues<S> = S extends Step
   ? Omit<S, 'row'> & { readonly row?: Omit<StepRow, 'values'> & { readonly values: readonly never[] } }

@@ -123,7 +123,7 @@ export function messageForAllReaders(source: MessageSource, step: Step): Approva
 export function noDecisionMessage(source: MessageSource, step: Step, reader: PersonId): ApprovalMessage {
   const shared = messageForAllReaders(source, step);
   if (shared !== undefined) return shared;
-  if (step.status === 'left-out') return droppedStepMessage(source);
+  if (step.status === 'left-out') return droppedStepMessage(source, step);
   const ownDecision = decisionOf(step, reader);
   const departure = step.approvers.find(({ id }) => id === reader)?.left;
   const latestRound = readersOf(step).get(reader) ?? 0;
@@ -135,10 +135,17 @@ export function noDecisionMessage(source: MessageSource, step: Step, reader: Per
   return withoutOwnDecision(source, step, reader);
 }
 
-/** A left-out step has requests only if it was asked for an empty field. Why is only for those who see the fields. */
-function droppedStepMessage(source: MessageSource): ApprovalMessage {
+/**
+ * A left-out step has requests only if it was asked for an empty field, or for a value that has gone. Why is only for
+ * those who see the fields.
+ */
+function droppedStepMessage(source: MessageSource, step: Step): ApprovalMessage {
   const { row } = source;
-  const why = ['You were asked because a field was empty. It has been filled in, and the step doesn’t apply.'];
+  const why = [
+    step.row?.isRetired
+      ? 'You were asked for a value that has since been removed.'
+      : 'You were asked because a field was empty. It has been filled in, and the step doesn’t apply.',
+  ];
   return { ...say(source, 'step-closed'), notes: row.hidden || readsFromOutside(row) ? [] : [why] };
 }
 

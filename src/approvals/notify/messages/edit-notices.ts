@@ -4,10 +4,12 @@ import { splitAtPeople } from '../../../site/subjects/core/person-token';
 import { isPassedByVote } from '../../core/approval';
 import { closingVersionOf, lastApprovedVersionOf } from '../../core/content/page-versions';
 import { seatOf } from '../../core/steps/seat';
+import { changesTableField } from '../../core/table/rows';
 import { labelsOf } from '../../core/verdict/label-state';
 import { HOW_TO_GIVE_ACCESS, RESTART_OR_UNDO, UNCHECKED_CAUSE } from '../../core/words';
 import { approvedForOther, fieldLines, stepsText } from '../words/conditions';
 import { notRenewedText } from '../words/renewal';
+import { latestChangesOf } from '../words/sections';
 import { type ApprovalMessage, decisionLines, type MessageSource, namesFor, say, sayChanged } from './message';
 import { approvalResult, decisiveIn, outcomeMessage, quoted } from './outcome';
 
@@ -27,7 +29,9 @@ export function askedAgain(source: MessageSource): ApprovalMessage {
 export function contentChanged(source: MessageSource): ApprovalMessage {
   const { approval, row } = source;
   const mayDecide = row.recipient !== undefined && seatOf(approval, row.recipient).ok;
-  const message = sayChanged(source, mayDecide ? 'changed-undecided' : 'changed', {
+  const changesRows = approval.status === 'pending' && changesTableField(approval, latestChangesOf(approval).changes);
+  const typeForOthers = changesRows ? 'changed-row' : 'changed';
+  const message = sayChanged(source, mayDecide ? 'changed-undecided' : typeForOthers, {
     isApproved: approval.status === 'approved',
   });
   // The content is back to what it was before the edit that people were told about (`editNews`).
@@ -39,7 +43,11 @@ export function contentChanged(source: MessageSource): ApprovalMessage {
 export const editWaiting = (source: MessageSource): ApprovalMessage =>
   source.approval.changed ? sayChanged(source, 'edit-waiting') : say(source, 'edit-waiting');
 
-const WHY_NEEDED_AGAIN = { space: 'after a move to another space', reporter: 'for the new reporter' };
+const WHY_NEEDED_AGAIN = {
+  space: 'after a move to another space',
+  reporter: 'for the new reporter',
+  value: 'for a new value',
+};
 
 /** An approval is outdated either because its content was edited, or because it lacks steps that are needed now. */
 export function outdated(source: MessageSource): ApprovalMessage {

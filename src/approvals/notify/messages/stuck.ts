@@ -10,6 +10,7 @@ import { isNamingProblem } from '../../core/steps/naming-problems';
 import { isVetoed } from '../../core/steps/quorum';
 import { exclusionReason } from '../../core/steps/steps';
 import { deactivatedIn } from '../../core/steps/waiting';
+import { lacksRow } from '../../core/table/rows';
 import { shownReason } from '../../core/turns/editor-seats';
 import { blockingEditorsIn, mayVouch } from '../../core/turns/vouching';
 import { keepsEarlier } from '../../core/verdict/follow-up';
@@ -19,6 +20,7 @@ import {
   editRemedyText,
   emptyFieldText,
   type Fixer,
+  LACKS_ROWS,
   remedyText,
   vetoRemedyText,
 } from '../../core/words';
@@ -112,6 +114,11 @@ function exclusionCause({ because, isCustomer }: ExcludedPerson): string {
   return CAUSES[because] ?? 'couldn’t approve their own work';
 }
 
+function whyNoOneIsAsked(step: Step): string {
+  if (lacksRow(step)) return LACKS_ROWS;
+  return step.asks.type === 'field' ? emptyFieldText(step.asks.field.name) : 'no approvers';
+}
+
 function deadlockText({ approval }: MessageSource, step: Step, reason: DeadlockReason): Phrase {
   const name = stepLabel(step.name);
   const isOnlyStep = approval.steps.length === 1;
@@ -121,7 +128,7 @@ function deadlockText({ approval }: MessageSource, step: Step, reason: DeadlockR
   if (isNamingProblem(reason) || reason === 'group-deleted') return [`${subject} had ${deadlockCauseText(reason)}.`];
   switch (reason) {
     case 'nobody-to-ask':
-      return [`${subject} had ${step.asks.type === 'field' ? emptyFieldText(step.asks.field.name) : 'no approvers'}.`];
+      return [`${subject} had ${whyNoOneIsAsked(step)}.`];
     case 'nobody-active':
       return [
         `The approvers${ofStep} ${[...new Set(step.excluded.map(exclusionCause))].join(' or ') || 'were deactivated'}.`,

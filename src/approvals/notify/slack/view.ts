@@ -7,6 +7,7 @@ import type { FileList } from '../../core/content/attachments';
 import type { Baseline } from '../../core/content/baselines';
 import { fieldChanges } from '../../core/fields/field-changes';
 import type { Approval, FieldValue } from '../../core/model';
+import { withRowLabels, withTaskLabels } from '../../core/table/labels';
 import { withoutRowValues } from '../../core/table/rows';
 import { approvalView } from '../hidden';
 import type { WaitingApproval } from '../inbox';
@@ -26,7 +27,7 @@ export type ViewForSlack<T> = View<T> & { readonly [forSlack]: true };
 export type SlackContentPolicy = Pick<SlackBehavior, 'titlesOnly'>;
 
 export const slackView = (view: View<Approval>, { titlesOnly }: SlackContentPolicy): ViewForSlack<Approval> =>
-  (titlesOnly ? { ...view, ...withTitlesOnly(view) } : view) as ViewForSlack<Approval>;
+  withRowLabels(titlesOnly ? { ...view, ...withTitlesOnly(view) } : view) as ViewForSlack<Approval>;
 
 /** For a line of a list, which is worded before the site's setting is known, and so always goes without content. */
 export const listView = (approval: Approval): ViewForSlack<Approval> =>
@@ -34,9 +35,9 @@ export const listView = (approval: Approval): ViewForSlack<Approval> =>
 
 /** `slackView` for an entry of a person's tasks. */
 export const slackTaskView = (view: View<WaitingApproval>, policy: SlackContentPolicy): ViewForSlack<WaitingApproval> =>
-  (policy.titlesOnly
-    ? { ...view, approval: withTitlesOnly(view.approval), step: withoutRowValues(view.step) }
-    : view) as ViewForSlack<WaitingApproval>;
+  withTaskLabels(
+    policy.titlesOnly ? { ...view, approval: withTitlesOnly(view.approval), step: withoutRowValues(view.step) } : view,
+  ) as ViewForSlack<WaitingApproval>;
 
 /** Doesn't compile while a member of the approval is neither replaced below, nor listed in `kept.ts`. */
 const withTitlesOnly: <_Undecided extends never = UndecidedMembers>(approval: Approval) => Approval = withoutValues;

@@ -125,18 +125,20 @@ export function missingText(approval: Approval, steps = approval.missingSteps): 
 }
 
 /**
- * Why steps that have already passed are needed again: the subject moved to another space, or has a new reporter.
+ * Why steps that have already passed are needed again: the subject moved to another space, or has a new reporter, or
+ * a new value in a table's field.
  * Undefined if one of the steps never passed. History asks even after the cause was undone, so the reporter is assumed
  * unless a space granted one of the seats.
  */
 export function approvedForOther(
-  { steps, hasOtherReporter }: Approval,
+  { steps, hasOtherReporter, movedFrom }: Approval,
   missing: readonly number[],
-): 'space' | 'reporter' | undefined {
+): 'space' | 'reporter' | 'value' | undefined {
   const passed = steps.filter(({ status }, index) => status === 'approved' && missing.includes(index));
   if (passed.length < missing.length) return undefined;
   const seats = passed.flatMap(({ approvers }) => approvers);
   const hasMoved = seats.some(({ space }) => space !== undefined) && !hasOtherReporter;
+  if (passed.every(({ row }) => row !== undefined)) return hasMoved && movedFrom !== undefined ? 'space' : 'value';
   return hasMoved ? 'space' : 'reporter';
 }
 

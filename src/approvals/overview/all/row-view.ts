@@ -6,6 +6,7 @@ import { decidersOf } from '../../core/content/approved-text';
 import { overdueSince } from '../../core/deadlines/overdue';
 import type { Approval, ApprovalOutcome, ClosedApproval, DecisionKind, PendingApproval } from '../../core/model';
 import { isRunning } from '../../core/steps/waiting';
+import { withNumberedRows } from '../../core/table/labels';
 import { type WaitState, waitStateOf } from '../../core/turns/wait-state';
 import { listedSubject, rankedStageOf, spaceRef, stageOf } from '../../core/verdict/listing';
 import { verdictOf } from '../../core/verdict/verdict';
@@ -93,7 +94,9 @@ function openProgressOf(approval: PendingApproval, wait: WaitState): OpenProgres
   return {
     ...toWaitView(approval, wait),
     task: wait.task === 'replace-outdated' ? 'restart' : wait.task,
-    steps: approval.steps.flatMap((step, index) => (isRunning(step) ? [{ index, name: step.name }] : [])),
+    steps: withNumberedRows(approval).steps.flatMap((step, index) =>
+      isRunning(step) ? [{ index, name: step.name }] : [],
+    ),
     stepCount: approval.steps.length,
     overdueSince: overdueSince(approval),
   };
@@ -107,13 +110,16 @@ function closedSummaryOf(approval: ClosedApproval): ApprovalRow['closed'] {
   return { outcome, at, by, validUntil, isArchived: shelved?.as === 'archived' };
 }
 
+function whyStepsAreMissing(approval: Approval, missingSteps: readonly number[]): string {
+  const other = approvedForOther(approval, missingSteps);
+  if (other === 'value') return 'The field that chooses the approvers changed';
+  return other === 'reporter' ? 'The reporter changed' : 'Another step applies now';
+}
+
 /** Says why the approval may not cover the subject as it is now. `version` is a page's current version. */
 function changeOf(approval: Approval, version = 0): string | undefined {
   const { status, outdatedAt, changed, missingSteps } = approval;
-  if (missingSteps !== undefined) {
-    const isForOtherReporter = approvedForOther(approval, missingSteps) === 'reporter';
-    return isForOtherReporter ? 'The reporter changed' : 'Another step applies now';
-  }
+  if (missingSteps !== undefined) return whyStepsAreMissing(approval, missingSteps);
 
   // If a definition only reports changes, its approval can be about earlier content without being outdated.
   const hasKnownChange = outdatedAt !== undefined || (status === 'approved' && hasChangedSinceDecision(approval));

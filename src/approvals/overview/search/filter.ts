@@ -7,6 +7,7 @@ import { deciderOf, isUndecided } from '../../core/steps/steps';
 import { vacatedIn } from '../../core/steps/vacancies';
 import { awaitsModerator } from '../../core/steps/vote';
 import { deactivatedIn, isRunning, undecidedIn } from '../../core/steps/waiting';
+import { stepsByDefinedStep } from '../../core/table/rows';
 import {
   type IndexedStage,
   indexedStageOf,
@@ -78,14 +79,18 @@ export function matchesRecord(filter: ListFilter, approval: Approval): boolean {
     listedAt(approval) <= to &&
     (definitionId === undefined || approval.definition.id === definitionId) &&
     (requester === undefined || approval.requester === requester) &&
-    (step === undefined || isRunningOrRan(approval, approval.steps[step])) &&
-    (step === undefined || filter.stepName === undefined || approval.steps[step]?.name === filter.stepName) &&
+    (step === undefined || hasReached(approval, step, filter.stepName)) &&
     (approver === undefined || approversOf(approval).includes(approver))
   );
 }
 
-function isRunningOrRan({ status }: Approval, step: Step | undefined): boolean {
-  if (step === undefined) return false;
+/** `position` is the step's in the definition, where a table is one step. */
+const hasReached = (approval: Approval, position: number, name: string | undefined): boolean =>
+  (stepsByDefinedStep(approval.steps)[position] ?? []).some(
+    (step) => isRunningOrRan(approval, step) && (name === undefined || step.name === name),
+  );
+
+function isRunningOrRan({ status }: Approval, step: Step): boolean {
   return status === 'pending' ? isRunning(step) : 'openedAt' in step && step.openedAt !== undefined;
 }
 

@@ -9,6 +9,7 @@ import type { Definition } from '../../core/definition';
 import { DIRECT } from '../../core/direct';
 import type { DryRunStep } from '../../core/dry-run';
 import { needsPeople } from '../../core/steps/chosen';
+import { indexesByDefinedStep } from '../../core/table/rows';
 import { newestFirst } from '../../core/verdict/order';
 import { openAmong } from '../../core/verdict/verdict';
 import { stepConditionWithoutValues } from '../../notify/words/step-condition';
@@ -83,20 +84,23 @@ async function describeSteps(
   ]);
   const nameOf = await fetchNameLookup(deps, named);
   const absences = await describeAbsences(deps, steps, admitted);
-  return definition.steps.map((step, index) => {
+  const indexesByStep = indexesByDefinedStep(steps.map(({ step }) => step));
+  return definition.steps.map((step, position) => {
     const isChosen = needsPeople(step, state.subject);
-    const preview = steps[index];
-    const asked = preview === undefined || preview.step.status === 'left-out' ? '' : askedText(preview, nameOf);
+    // A table has a line for each of its rows that applies.
+    const indexes = indexesByStep[position] ?? [];
+    const previews = indexes.flatMap((index) => steps[index] ?? []);
+    const asked = previews.filter((each) => each.step.status !== 'left-out').map((each) => askedText(each, nameOf));
     const lines = [
-      isChosen ? `You choose who approves.${dueText(step)}` : asked,
-      absences.get(index),
-      withNames(preview?.condition ?? '', nameOf),
+      ...(isChosen ? [`You choose who approves.${dueText(step)}`] : asked),
+      ...indexes.map((index) => absences.get(index)),
+      withNames(previews[0]?.condition ?? '', nameOf),
     ];
     return { name: step.name, isChosen, text: lines.filter(Boolean).join('\n') || 'Skipped for now.' };
   });
 }
 
-/** No approval exists yet to take a `ViewForSlack` of. Of a dry run's steps, only the conditions quote the subject. */
+/** No approval exists yet to take a `ViewForSlack` of. Of a dry run's steps, only the conditions and rows quote the subject. */
 async function dryRunForSlack(
   deps: Deps,
   definition: Definition,
@@ -109,6 +113,7 @@ async function dryRunForSlack(
   if (!settings.titlesOnly) return steps;
   return steps.map((each) => ({
     ...each,
+    row: undefined,
     condition: each.step.when && stepConditionWithoutValues(each.step.when, state, each.step),
   }));
 }

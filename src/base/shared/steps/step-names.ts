@@ -4,14 +4,17 @@ export const defaultStepName = (index: number): string => `Step ${index + 1}`;
 
 export const isUnnamedStep = (name: string): boolean => /^Step \d+$/.test(name);
 
-/** What follows the word "step": "Managers", or "2". */
-export const stepLabel = (name: string): string => (isUnnamedStep(name) ? name.replace('Step ', '') : name);
+/** A table's row follows the name in parentheses, as in "Step 2 (Sales)". */
+const hasOwnNumber = (name: string): boolean => isUnnamedStep(name.replace(/ \(.*\)$/, ''));
 
-export const quotedStepLabel = (name: string): string => (isUnnamedStep(name) ? stepLabel(name) : `“${name}”`);
+/** What follows the word "step": "Managers", or "2". */
+export const stepLabel = (name: string): string => (hasOwnNumber(name) ? name.replace('Step ', '') : name);
+
+export const quotedStepLabel = (name: string): string => (hasOwnNumber(name) ? stepLabel(name) : `“${name}”`);
 
 /** "Step: Managers", or "Step 2". */
-export const stepFact = (name: string): string => (isUnnamedStep(name) ? name : `Step: ${name}`);
+export const stepFact = (name: string): string => (hasOwnNumber(name) ? name : `Step: ${name}`);
 
 /** "2. Managers", or "Step 2". */
 export const numberedStep = (index: number, name: string): string =>
-  isUnnamedStep(name) ? name : `${index + 1}. ${name}`;
+  hasOwnNumber(name) ? name : `${index + 1}. ${name}`;

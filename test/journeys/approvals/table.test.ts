@@ -1,0 +1,101 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { CUSTOMER, withCustomer } from '../../../sandbox/world/service-desk';
+import { defaultWorld } from '../../../sandbox/world/world';
+import { COMPONENTS, DEPARTMENT } from '../../support/list-values';
+import { portalOf, publicComments } from '../../support/portal';
+import { wordsOf } from '../../support/slack-reading';
+import { accepted, openStory, PEOPLE, RELEASES, SHOP_1, type Story, step, TEAM, users } from '../../support/story';
+
+const SUPPLIER = 'signatory@supplier.example';
+const [PAYMENTS, SEARCH] = [{ id: '10301' }, { id: '10302' }];
+const [ENGINEERING, MARKETING, WAREHOUSE] = [{ id: '10201' }, { id: '10202' }, { id: '10203' }];
+
+const tableOf = ({ id }: { id: string }, rows: Readonly<Record<string, object>>, more: object = {}) =>
+  step([], {
+    name: 'Budget',
+    asks: {
+      type: 'table',
+      fact: `field:${id}`,
+      rows: Object.entries(rows).map(([value, asks]) => ({ values: [value], asks })),
+      otherwise: users('dev'),
+    },
+    ...more,
+  });
+
+async function open(): Promise<Story> {
+  const story = await openStory({ world: withCustomer(defaultWorld) });
+  onTestFinished(() => story.sandbox.close());
+  return story;
+}
+
+const inChannel = ({ sandbox }: Story): string =>
+  JSON.stringify(sandbox.slack.messages(TEAM).filter(({ channel }) => channel === RELEASES));
+
+it('names its rows to colleagues, but not to a channel, a customer, an external approver, or Slack with Titles only', async () => {
+  const story = await open();
+  const { sandbox } = story;
+  const delivery = { mode: 'both', workspace: TEAM, channel: { id: RELEASES, name: 'releases' } };
+  const budget = tableOf(COMPONENTS, { Payments: users('ben'), Search: users('cleo') }, { delivery });
+  const supplier = step([], { name: 'Supplier', asks: { type: 'external', emails: [SUPPLIER] } });
+  const scope = { type: 'chosen', projects: ['SHOP'] };
+  await story.define('Order', [budget, supplier], { scope, terms: { portal: true } });
+  const { id, key } = sandbox.jira.raise('SHOP', { summary: 'A laptop' }, CUSTOMER.accountId);
+  const place = { kind: 'work-item', id } as const;
+  await story.editItem(id, PEOPLE.ada.accountId, { components: [PAYMENTS, SEARCH] });
+
+  const started = await story.start('Order', { place });
+  await story.settle(1);
+  expect(started.steps.map(({ name }) => name)).toEqual(['Budget (Payments)', 'Budget (Search)', 'Supplier']);
+  expect(wordsOf(story.message('ben'))).toContain('Budget (Payments)');
+  expect(await story.inbox('cleo')).toMatchObject([{ stepName: 'Budget (Search)' }]);
+  expect(inChannel(story)).toMatch(/Budget \(part 1\).*Budget \(part 2\)/);
+  expect(inChannel(story)).not.toMatch(/Payments|Search/);
+
+  accepted(await story.admin('slack/save-settings', { titlesOnly: true }));
+  await story.press('ben', 'approve');
+  accepted(await story.decide('cleo', 'approve', { place }));
+  await story.settle(10);
+
+  const mails = sandbox.mail.all().filter(({ to }) => to.address === SUPPLIER);
+  const link = /https:\S+\/public\/\S+/.exec(mails[0]?.text ?? '')?.[0] ?? '';
+  const page = await (await sandbox.webTrigger(link, { method: 'GET' })).text();
+  const portal = [accepted(await portalOf(sandbox, key).status()), publicComments(sandbox, id)];
+  const slack = [story.message('ben').blocks, await story.openHome('ben'), inChannel(story)];
+  expect(page).toContain('Budget (part 2)');
+  expect(JSON.stringify(portal)).toContain('Order');
+  expect(wordsOf(story.message('ben'))).toContain('Budget (part 1)');
+  expect(JSON.stringify([mails, page, portal, slack])).not.toMatch(/Payments|Search/);
+});
+
+it('asks for a changed value from today’s table, or from the first one once the definition is archived', async () => {
+  const story = await open();
+  const setDepartment = async (value: object) => {
+    await story.editItem(SHOP_1.id, PEOPLE.ada.accountId, { [DEPARTMENT.id]: value });
+    await story.settle(10);
+  };
+  const delivery = { mode: 'channel', workspace: TEAM, channel: { id: RELEASES, name: 'releases' } };
+  const stepsWith = (marketing: object) => [
+    tableOf(DEPARTMENT, { Engineering: users('ben'), Marketing: marketing, Warehouse: users('ben') }, { delivery }),
+  ];
+  const id = await story.define('Order', stepsWith(users('dev')));
+  await setDepartment(ENGINEERING);
+  await story.start('Order');
+  const definition = { name: 'Order', steps: stepsWith(users('cleo')) };
+  accepted(await story.admin('definitions/save', { id, definition, version: 1 }));
+
+  await setDepartment(MARKETING);
+  expect(await story.decide('ben', 'approve')).toMatchObject({ ok: false });
+  expect(await story.inbox('cleo')).toHaveLength(1);
+
+  accepted(await story.admin('definitions/archive', { id, archived: true }));
+  await setDepartment(WAREHOUSE);
+  expect(await story.inbox('cleo')).toEqual([]);
+  expect(accepted(await story.decide('ben', 'approve')).state).toBe('approved');
+
+  story.sandbox.jira.renameValue(DEPARTMENT.id, WAREHOUSE.id, 'Logistics');
+  await story.editItem(SHOP_1.id, PEOPLE.ada.accountId, { assignee: { accountId: PEOPLE.ben.accountId } });
+  await story.settle(10);
+  expect((await story.approval()).outdated).toBe(false);
+  await setDepartment(MARKETING);
+  expect((await story.approval()).missing).toContain('step “Budget (Warehouse)” was approved for another value');
+});
