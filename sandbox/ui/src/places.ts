@@ -52,7 +52,10 @@ export const hrefOfSettings = (route: string): string => `#settings/${route}`;
 export const settingsRouteOf = (place: string): string | undefined => /^settings\/(.*)$/.exec(place)?.[1];
 
 /** The key of the Jira space whose settings are open. */
-export const settingsSpaceOf = (place: string): string | undefined => /^space\/(.*)$/.exec(place)?.[1];
+export const settingsSpaceOf = (place: string): string | undefined => /^space\/([^/]*)/.exec(place)?.[1];
+
+/** The route below Baton's page in a Jira space's settings. */
+export const spaceRouteOf = (place: string): string | undefined => /^space\/[^/]*\/(.+)$/.exec(place)?.[1];
 
 export const hrefOfPortal = (key = ''): string => `#portal/${key}`;
 /** The key of the request that is open in the portal, or an empty text for the portal's form. */
@@ -98,10 +101,11 @@ function hrefOfNavigation({
   moduleKey = '',
   spaceKey,
   projectKey,
+  path = '',
 }: Record<string, string | undefined>): string {
-  if (moduleKey === 'space-routing') return `#space/${projectKey}`;
+  if (moduleKey === 'space-routing') return `#space/${projectKey}${path}`;
   const type = SPACE_MODULES[moduleKey];
-  if (type !== undefined) return hrefOfWikiApp({ type, spaceKey });
+  if (type !== undefined) return hrefOfWikiApp({ type, spaceKey, route: path.slice(1) });
   return /\/wiki\/|\/jira\/(settings\/)?apps\//.test(url) ? toLocal(url) : '';
 }
 

@@ -40,7 +40,7 @@ export type PanelDeps = RequestDeps &
     words: ReasonTexts;
     approvals: Pick<Approvals, 'load' | 'begin' | 'addImpliedWatch' | 'findStartRefusal' | 'noteRefused'>;
     loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
-    definitions: Pick<Definitions, 'load' | 'list' | 'listOffered'>;
+    definitions: Pick<Definitions, 'find' | 'load' | 'list' | 'listOffered'>;
     dryRun: DryRunner;
     loadInbox: ApprovalInboxLoader;
     names: Pick<ViewerNames, 'fetchVisible'>;

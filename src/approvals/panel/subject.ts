@@ -20,6 +20,7 @@ import { approvalId, pageId, requestInput } from '../views/inputs';
 import { ACCESS_NEEDED } from '../views/words';
 import { fetchAccessWarning } from './hidden-subject';
 import type { PanelContext } from './present';
+import { fetchRulesView } from './rules';
 import { noSubject, onPage } from './viewer';
 
 const MAX_TEXT_CHARS = 600;
@@ -158,10 +159,11 @@ export function createSubjectCalls(deps: PanelContext) {
         if (!visible.ok) return visible.error;
         const { stored, state } = visible.value;
         const historyRead = readHistory(stored, deps.audit.read, input.from);
-        const [page, admin] = await Promise.all([historyRead, deps.roles.administers(state.subject)]);
+        const rulesRead = input.from === undefined ? fetchRulesView(deps, stored.state, state.subject) : undefined;
+        const [page, admin, rules] = await Promise.all([historyRead, deps.roles.administers(state.subject), rulesRead]);
         const isLastPage = page.next === undefined;
         const messages = isLastPage ? await deps.messagesOf(stored.id, 'requests') : undefined;
-        return answered({ ...toHistoryView(stored.state, page, { admin, isVisible: true }), ...messages });
+        return answered({ ...toHistoryView(stored.state, page, { admin, isVisible: true }), ...messages, rules });
       },
     }),
   };

@@ -17,6 +17,7 @@ import { readHistory } from '../store/entries';
 import type { ApprovalQueries } from '../store/store';
 import type { AttentionEntry, HistoryView } from '../views/contract';
 import { historyInput, toHistoryView } from '../views/history-view';
+import { toRulesView } from '../views/rules-view';
 
 export type AttentionDeps = {
   approvals: Pick<Approvals, 'load' | 'note' | 'queueRelay'>;
@@ -93,7 +94,9 @@ export function createAttentionCalls({ approvals, upkeep, queries, audit, messag
         const isVisible = (await names.fetchVisible([stored.state.subject])).size > 0;
         const isLastPage = page.next === undefined;
         const messages = isLastPage ? await messagesOf(stored.id, 'all') : undefined;
-        return answered({ ...toHistoryView(stored.state, page, { admin: true, isVisible }), ...messages });
+        const version = input.from === undefined ? toRulesView(stored.state) : undefined;
+        const rules = version && { ...version, opensIn: 'settings' as const };
+        return answered({ ...toHistoryView(stored.state, page, { admin: true, isVisible }), ...messages, rules });
       },
     }),
   };

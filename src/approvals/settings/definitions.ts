@@ -11,19 +11,20 @@ import {
   dryRunInput,
   type EditingDeps,
   GONE,
-  idInput,
   listInput,
   saveInput,
 } from './editing';
 import { toFile } from './files/export-file';
 import { limits } from './read-draft';
+import { createVersionReader, type VersionDeps, versionInput, versionsInput } from './versions';
 
-export type DefinitionCallDeps = EditingDeps & { templates: Pick<TemplateStore, 'load'> };
+export type DefinitionCallDeps = EditingDeps & VersionDeps & { templates: Pick<TemplateStore, 'load'> };
 
 /** The calls for the definitions page in Jira's settings. They cover space definitions too. */
 export function createDefinitionCalls(deps: DefinitionCallDeps) {
   const { definitions, templates } = deps;
   const editing = createEditing(deps);
+  const versions = createVersionReader(deps, editing);
 
   return {
     'definitions/list': call({
@@ -38,8 +39,9 @@ export function createDefinitionCalls(deps: DefinitionCallDeps) {
 
     'definitions/get': call({
       access: 'admin',
-      input: idInput,
-      async run({ id }, author): Promise<Answer<DefinitionView>> {
+      input: versionInput,
+      async run({ id, version }, author): Promise<Answer<DefinitionView>> {
+        if (version !== undefined) return versions.get(id, version, author);
         const found = await editing.open(id, author);
         return found === undefined ? GONE : answered(toDefinitionView(found));
       },
@@ -52,14 +54,17 @@ export function createDefinitionCalls(deps: DefinitionCallDeps) {
      */
     'definitions/save': call({ access: 'admin', input: saveInput, limits, run: editing.save }),
 
+    'definitions/versions': call({ access: 'admin', input: versionsInput, run: versions.list }),
+
     'definitions/check': call({ access: 'admin', input: checkInput, run: editing.check }),
 
     'definitions/archive': call({ access: 'admin', input: archiveInput, run: editing.archive }),
 
     'definitions/export': call({
       access: 'admin',
-      input: idInput,
-      async run({ id }, author): Promise<Answer<{ fileName: string; json: string }>> {
+      input: versionInput,
+      async run({ id, version }, author): Promise<Answer<{ fileName: string; json: string }>> {
+        if (version !== undefined) return versions.exportFile(id, version, author);
         const found = await editing.open(id, author);
         if (found === undefined) return GONE;
         const { wording } = await templates.load();

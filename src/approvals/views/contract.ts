@@ -473,8 +473,18 @@ export type HistoryEntryView = {
   correlation?: string;
 };
 
+/** A version of a definition. `opensIn` is where the viewer may read it: in Jira's settings, or in those of a space. */
+export type RulesView = {
+  id: string;
+  name: string;
+  version: number;
+  opensIn?: 'settings' | { product: 'jira' | 'confluence'; key: string };
+};
+
 /** Oldest first. `next` is the start of the next page, if there is one. */
 export type HistoryView = {
+  /** Only on the first page. */
+  rules?: RulesView;
   addresses?: ApprovalView['addresses'];
   entries: readonly HistoryEntryView[];
   next?: number;

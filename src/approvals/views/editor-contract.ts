@@ -1,3 +1,4 @@
+import type { ComparedLine } from '../../base/ledger/change-log';
 import type { Fault, Plain } from '../../base/shared/answer';
 import type { FieldUse } from '../../base/shared/fields';
 import type { TextWithPeople } from '../../base/shared/text/with-people';
@@ -33,7 +34,21 @@ export type DefinitionView = {
   archived: boolean;
   form: DefinitionForm;
   space?: SpaceOfDefinition;
+  /** Set only if the call asked for a version. */
+  latestVersion?: number;
 };
+
+export type VersionRow = {
+  version: number;
+  /** Omitted if the save has no audit entry. `by` is omitted if Baton made the change. */
+  saved?: { at: number; by?: string };
+  /** False for a version that was replaced before Baton kept versions. */
+  isKept: boolean;
+  /** Unless the version before it is kept too, these are the lines that were logged at the time, if any. */
+  changes?: readonly (ComparedLine & { arePeople?: boolean })[];
+};
+
+export type DefinitionVersions = { name: string; latestVersion: number; rows: readonly VersionRow[]; cursor?: string };
 
 export type SpacePolicy = { allowsExternal: boolean };
 

@@ -295,6 +295,14 @@ export const navigateTo = (url: string): Promise<void> => router.navigate(url);
 export const openSpaceRouting = (projectKey: string): Promise<void> =>
   router.navigate({ target: 'module', moduleKey: 'space-routing', projectKey });
 
+/** Navigates to an address below the definitions in a space's settings. */
+export const openSpaceDefinitions = ({ product, key }: { product: string; key: string }, below: string): Promise<void> =>
+  router.navigate({
+    target: 'module',
+    ...(product === 'jira' ? { moduleKey: 'space-routing', projectKey: key } : { moduleKey: 'space-definitions', spaceKey: key }),
+    path: `/definitions/${below}`,
+  });
+
 /** Navigates to another of the app's modules in a Confluence space. */
 export const openModule = (moduleKey: string, spaceKey: string): Promise<void> =>
   router.navigate({ target: 'module', moduleKey, spaceKey });

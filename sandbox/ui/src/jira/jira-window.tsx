@@ -12,6 +12,7 @@ import {
   setChoices,
   settingsRouteOf,
   settingsSpaceOf,
+  spaceRouteOf,
   useChoices,
   useFollowedLinks,
   usePlace,
@@ -102,6 +103,7 @@ export function JiraWindow({ world, items, cast }: Props) {
         <div className="wide">
           <FrameWithSidebar
             world={world}
+            first={spaceRouteOf(place)}
             title="Space settings"
             surface="space-routing"
             query={{ accountId: viewerId, project }}

@@ -13,6 +13,7 @@ import styles from './approval.module.css';
 import { ApprovedValues } from './approved-values';
 import { toCsvRows } from './history-csv';
 import { peopleIn, textOf } from './history-text';
+import { RulesLine } from './rules-line';
 
 /** Shows an approval's history, oldest first. Technical entries and correlation IDs appear only in the downloaded file. */
 export function History({ approvalId }: { approvalId: string }) {
@@ -26,6 +27,7 @@ export function History({ approvalId }: { approvalId: string }) {
     <Loaded query={history} what={texts.loading}>
       {({ pages }) => (
         <AddressContext.Provider value={pages.flatMap((page) => (page.ok && page.value.addresses) || [])}>
+          {pages[0]?.ok && pages[0].value.rules ? <RulesLine {...pages[0].value.rules} /> : null}
           <Entries
             entries={pages.flatMap((page) => (page.ok ? page.value.entries : []))}
             last={pages.flatMap((page) => (page.ok && page.value.next === undefined ? [page.value] : []))[0]}

@@ -22,6 +22,7 @@ export const to = {
   history: (tab: 'timeline' | 'messages' | 'export', params: Params = {}): PageDestination =>
     settings(routeWith(`history/${tab}`, params)),
   definition: (id: string): PageDestination => settings(`approvals/${id}`),
+  definitionVersion: (id: string, version: number): PageDestination => settings(`approvals/${id}/versions/${version}`),
   template: (id: string): PageDestination => settings(`templates/${id}`),
   routing: (space?: string): PageDestination => settings(routeWith('routing/rules', { space })),
   switches: (): PageDestination => settings('changes/switches'),

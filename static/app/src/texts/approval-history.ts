@@ -1,5 +1,7 @@
 export const approvalHistoryTexts = {
   loading: 'the history',
+  rules: 'Started with ',
+  version: (name: string, version: number): string => `${name}, version ${version}`,
   more: 'Load more',
   save: 'Download CSV',
   columns: ['Time', 'What happened', 'Comment', 'Log id', 'Approved values'],

@@ -8,23 +8,27 @@ import { SourceContext, useSource } from '../../form/source';
 import { useNavigation } from '../../frame/navigation';
 import { definitionTexts as texts } from '../../texts/definitions';
 import { spaceDefinitionTexts } from '../../texts/space-definitions';
+import { versionTexts } from '../../texts/versions';
 import { withLocalZones } from './deadline-form';
 import { DefinitionEditor } from './definition-editor';
 import { inSpace, newForm } from './form';
 import { Gallery } from './gallery';
 import { Overview } from './overview';
 import { SharedDefinition } from './shared-definition';
+import { DefinitionVersion } from './versions/version';
+import { VersionList } from './versions/version-list';
 
 type EditorProps = { back: Back; onSaved: (id: string) => void };
 
 /**
- * The definition list and its subroutes: `new`, `new/blank`, `new/file`, `new/<example>`, `<ID>`, and `<ID>/copy`.
+ * The definition list and its subroutes: `new`, `new/blank`, `new/file`, `new/<example>`, `<ID>`, `<ID>/copy`,
+ * `<ID>/versions`, and `<ID>/versions/<number>`.
  * `allowsDirect` adds the built-in definition to the site definitions shared with a space.
  */
 export function Definitions({ allowsDirect = false }: { allowsDirect?: boolean }): ReactElement {
   const { space } = useSource();
   const { route, below, goTo, leave } = useNavigation();
-  const [id = '', detail = ''] = below;
+  const [id = '', detail = '', version = ''] = below;
   // An address can't hold a file, so after a reload `new/file` asks for it again.
   const [imported, setImported] = useState<ImportedFile>();
   const [focused, setFocused] = useState<string>();
@@ -56,6 +60,11 @@ export function Definitions({ allowsDirect = false }: { allowsDirect?: boolean }
         copy={(chosen) => goTo(`${route}/${chosen}/copy`)}
       />
     );
+  }
+  if (detail === 'versions') {
+    const versions = { label: versionTexts.title, route: `${route}/${id}/versions` };
+    if (/^[1-9]\d{0,8}$/.test(version)) return <DefinitionVersion key={key} id={id} version={Number(version)} back={versions} />;
+    return <VersionList key={key} id={id} back={back} open={(chosen) => goTo(`${versions.route}/${chosen}`)} />;
   }
   if (id !== 'new') return <SavedDefinition key={key} {...editing} id={id} isCopy={detail === 'copy'} />;
   if (detail === 'blank') return <DefinitionEditor key={key} {...editing} initial={inSpace(newForm(), space)} />;

@@ -1,0 +1,23 @@
+import type { Subject } from '../../site/subjects/core/model';
+import { isInSpace } from '../../site/subjects/core/spaces';
+import type { Approval } from '../core/model';
+import { locationOf } from '../core/owning-space';
+import type { RulesView } from '../views/contract';
+import { toRulesView } from '../views/rules-view';
+import type { PanelDeps } from './deps';
+
+/** Says which version of its definition an approval has, and where the viewer can read it, if they may. */
+export async function fetchRulesView(
+  { roles, definitions }: Pick<PanelDeps, 'roles' | 'definitions'>,
+  approval: Approval,
+  present: Subject,
+): Promise<RulesView | undefined> {
+  const rules = toRulesView(approval);
+  const role = rules && (await roles.fetchRole(approval, { present }));
+  if (rules === undefined || role === undefined) return rules;
+  const space = (await definitions.find(approval.definition.id))?.definition.space;
+  const opensInSpace = space !== undefined && isInSpace(locationOf(space), present);
+  // An admin of Confluence may have no Jira, so the space's own settings come first there.
+  if (role.type === 'jira-admin' && !(opensInSpace && present.kind === 'page')) return { ...rules, opensIn: 'settings' };
+  return opensInSpace ? { ...rules, opensIn: { product: space.product, key: present.container } } : rules;
+}

@@ -1,0 +1,42 @@
+import type { ReactElement } from 'react';
+import { useFields } from '../../form/choice-fields';
+import { type FormPart, items, member } from '../../form/part';
+import { usePeople } from '../../people/people';
+import { SentenceCard, SentenceCards } from '../../sentence/cards';
+import { definitionTexts } from '../../texts/definitions';
+import { Loading } from '../../ui/feedback';
+import { useSettled } from '../../ui/settled';
+import { type Form, peopleIn } from './form';
+import { StartSentence } from './start-sentence';
+import { DefaultsLine, useStepDefaults } from './step-defaults';
+import { StepSentence } from './step-sentence';
+import { TermsSentence } from './terms-sentence';
+
+/** A definition in the editor's sentences, without any controls. */
+export function ReadOnlyForm({ form }: { form: Form }): ReactElement {
+  const people = usePeople(peopleIn(form));
+  const isReady = useSettled(true, useFields().isLoading || people.isLoading);
+  const defaults = useStepDefaults(form);
+  const part: FormPart<Form> = { path: '', value: form, faults: [], people, onChange: () => undefined };
+  return (
+    <>
+      <p className="secondary">{form.description}</p>
+      {isReady ? (
+        <>
+          <StartSentence part={part} />
+          <SentenceCards>
+            {items(member(part, 'steps')).map((step, index) => (
+              <SentenceCard key={step.path} number={index + 1} name={step.value.name}>
+                <StepSentence part={step} index={index} defaults={defaults} form={form} />
+              </SentenceCard>
+            ))}
+          </SentenceCards>
+          <DefaultsLine {...defaults} />
+          <TermsSentence part={part} />
+        </>
+      ) : (
+        <Loading what={definitionTexts.editor.what} />
+      )}
+    </>
+  );
+}
