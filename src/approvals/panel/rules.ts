@@ -18,6 +18,7 @@ export async function fetchRulesView(
   const space = (await definitions.find(approval.definition.id))?.definition.space;
   const opensInSpace = space !== undefined && isInSpace(locationOf(space), present);
   // An admin of Confluence may have no Jira, so the space's own settings come first there.
-  if (role.type === 'jira-admin' && !(opensInSpace && present.kind === 'page')) return { ...rules, opensIn: 'settings' };
+  if (role.type === 'jira-admin' && !(opensInSpace && present.kind === 'page'))
+    return { ...rules, opensIn: 'settings' };
   return opensInSpace ? { ...rules, opensIn: { product: space.product, key: present.container } } : rules;
 }

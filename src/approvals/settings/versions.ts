@@ -32,14 +32,20 @@ export function createVersionReader(deps: VersionDeps, editing: Pick<Editing, 'f
   const audit = createAudit(deps);
 
   /** Newest first. */
-  async function list({ id, cursor }: z.output<typeof versionsInput>, author: Author): Promise<Answer<DefinitionVersions>> {
+  async function list(
+    { id, cursor }: z.output<typeof versionsInput>,
+    author: Author,
+  ): Promise<Answer<DefinitionVersions>> {
     const latest = (await editing.find(id, author))?.definition;
     if (latest === undefined) return GONE;
     const newest = Math.min(Number(cursor ?? latest.version), latest.version);
     const versions = Array.from({ length: Math.min(newest, VERSIONS_PER_PAGE) }, (_, index) => newest - index);
     const [entries, compared] = await Promise.all([
       audit.read(id, versions),
-      compareVersions(deps, versions.map((version) => ({ id, version }))),
+      compareVersions(
+        deps,
+        versions.map((version) => ({ id, version })),
+      ),
     ]);
     const rows = versions.map((version, index): VersionRow => {
       const entry = entries.get(version);
@@ -52,10 +58,19 @@ export function createVersionReader(deps: VersionDeps, editing: Pick<Editing, 'f
       };
     });
     const next = newest - VERSIONS_PER_PAGE;
-    return answered({ name: latest.name, latestVersion: latest.version, rows, cursor: next > 0 ? String(next) : undefined });
+    return answered({
+      name: latest.name,
+      latestVersion: latest.version,
+      rows,
+      cursor: next > 0 ? String(next) : undefined,
+    });
   }
 
-  async function load(id: DefinitionId, version: number, author: Author): Promise<Answer<{ latest: StoredDefinition; definition: Definition }>> {
+  async function load(
+    id: DefinitionId,
+    version: number,
+    author: Author,
+  ): Promise<Answer<{ latest: StoredDefinition; definition: Definition }>> {
     const latest = await editing.find(id, author);
     if (latest === undefined) return GONE;
     if (version > latest.definition.version) return refused(`This definition has no version ${version}.`, 'version');
@@ -72,7 +87,11 @@ export function createVersionReader(deps: VersionDeps, editing: Pick<Editing, 'f
   }
 
   /** The file has no templates, because those have versions of their own. */
-  async function exportFile(id: DefinitionId, version: number, author: Author): Promise<Answer<{ fileName: string; json: string }>> {
+  async function exportFile(
+    id: DefinitionId,
+    version: number,
+    author: Author,
+  ): Promise<Answer<{ fileName: string; json: string }>> {
     const found = await load(id, version, author);
     if (!found.ok) return found;
     const { fileName, json } = await toFile(deps, found.value.definition);

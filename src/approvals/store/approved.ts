@@ -25,8 +25,14 @@ export const parseApprovedContent = (context: unknown): ApprovedContent | undefi
 /** One line for each value. Only for readers who can open the subject. */
 export function approvedLines({ version, isUnwatched, values, omitted }: ApprovedContent): readonly TextWithPeople[] {
   const note = isUnwatched ? ' at the start. The definition ignores edits' : '';
+  return [...(version === undefined ? [] : [[`Page version: ${version}${note}`]]), ...valueLines({ values, omitted })];
+}
+
+export function valueLines({
+  values,
+  omitted,
+}: Pick<ApprovedContent, 'values' | 'omitted'>): readonly TextWithPeople[] {
   return [
-    ...(version === undefined ? [] : [`Page version: ${version}${note}`]),
     ...values.map((value) => `${capitalized(nameOf(value))}: ${toSingleLine(value.text)}`),
     ...(omitted === undefined ? [] : [`Values left out for lack of space: ${omitted}`]),
   ].map(splitAtPeople);

@@ -296,10 +296,15 @@ export const openSpaceRouting = (projectKey: string): Promise<void> =>
   router.navigate({ target: 'module', moduleKey: 'space-routing', projectKey });
 
 /** Navigates to an address below the definitions in a space's settings. */
-export const openSpaceDefinitions = ({ product, key }: { product: string; key: string }, below: string): Promise<void> =>
+export const openSpaceDefinitions = (
+  { product, key }: { product: string; key: string },
+  below: string,
+): Promise<void> =>
   router.navigate({
     target: 'module',
-    ...(product === 'jira' ? { moduleKey: 'space-routing', projectKey: key } : { moduleKey: 'space-definitions', spaceKey: key }),
+    ...(product === 'jira'
+      ? { moduleKey: 'space-routing', projectKey: key }
+      : { moduleKey: 'space-definitions', spaceKey: key }),
     path: `/definitions/${below}`,
   });
 

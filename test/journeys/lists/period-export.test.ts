@@ -62,6 +62,7 @@ describe('a deleted work item, a hidden page, and an open approval', () => {
     const bare = {
       approvalId: expect.any(String),
       definition: { id: expect.any(String), name: 'Order' },
+      definitionVersion: 1,
       startedAt: expect.any(Number),
     };
     expect(answer.hidden).toEqual([{ ...bare, outcome: 'approved', closedAt: expect.any(Number) }, bare]);

@@ -29,9 +29,18 @@ export function hasEarlierDecisions(approval: Approval): boolean {
 
 /** The people who made one of these decisions on the approval's final text. */
 export function decidersOf(approval: Approval, kinds: readonly DecisionKind[]): readonly string[] {
+  return [...new Set(decidersByStep(approval, kinds).flatMap(({ by }) => by))];
+}
+
+/** Like `decidersOf`, for each step that has any. */
+export function decidersByStep(
+  approval: Approval,
+  kinds: readonly DecisionKind[],
+): readonly { name: string; by: readonly string[] }[] {
   const { digest } = closingContent(approval);
-  const deciding = approval.steps
-    .flatMap(({ approvers }) => approvers)
-    .filter(({ decision }) => decision?.basis === digest && kinds.includes(decision.kind));
-  return [...new Set(deciding.flatMap((each) => deciderOf(each) ?? []))];
+  return approval.steps.flatMap(({ name, approvers }) => {
+    const deciding = approvers.filter(({ decision }) => decision?.basis === digest && kinds.includes(decision.kind));
+    const by = [...new Set(deciding.flatMap((each) => deciderOf(each) ?? []))];
+    return by.length === 0 ? [] : [{ name, by }];
+  });
 }

@@ -22,6 +22,7 @@ import { loadBackfillView } from '../space/calls';
 import { createBulkActions } from './bulk';
 import type { ApprovalList, ApprovalRow, BulkResult, DefinitionOption, ListedSpace } from './contract';
 import { countListed, countsOf } from './counts';
+import { loadFirstRequesters, toRowEvidence } from './evidence';
 import {
   type ListInput,
   listInput,
@@ -93,9 +94,14 @@ export function createListCalls(deps: Deps) {
     const page = await search.find(filter, size, after);
     const hidden = page.found.filter(({ subject }) => subject.isHidden);
     const visible = page.found.filter(({ subject }) => !subject.isHidden);
-    const rows = visible.flatMap(
-      ({ approval, subject }) => toApprovalRow(approval, { subject, viewer: viewer.accountId, at: clock.now() }) ?? [],
+    const requesters = await loadFirstRequesters(
+      store,
+      visible.map(({ approval }) => approval),
     );
+    const rows = visible.flatMap(({ approval, subject }) => {
+      const row = toApprovalRow(approval, { subject, viewer: viewer.accountId, at: clock.now() });
+      return row === undefined ? [] : [{ ...row, evidence: toRowEvidence(approval, requesters) }];
+    });
     const hasDeactivatedPeople = rows.some(({ stuck }) => stuck?.deactivated.length);
     const [counts, names, mayReplace] = await Promise.all([
       input.withCounts ? countListed({ clock, store, visibility }, location, search.freshApprovals()) : undefined,

@@ -1,4 +1,5 @@
 import type { Product } from '../../../base/ports';
+import type { TextWithPeople } from '../../../base/shared/text/with-people';
 import type { ApprovalOutcome, Step } from '../../core/model';
 import type { ListStage } from '../../core/verdict/listing';
 import type { WaitView } from '../../views/contract';
@@ -27,6 +28,17 @@ export type OpenProgress = WaitView & {
   overdueSince?: number;
 };
 
+export type RowEvidence = {
+  /** Omitted for a direct request. */
+  definitionVersion?: number;
+  /** Who made the request, even if someone has replaced them. Omitted until its start is in the audit log. */
+  originalRequester?: string;
+  /** The version of the page that was approved or rejected, if that is known. */
+  pageVersion?: number;
+  /** The fields that the request showed, as they were when it was approved. */
+  approvedValues: readonly TextWithPeople[];
+};
+
 export type ApprovalRow = {
   approvalId: string;
   subject: RowSubject;
@@ -46,8 +58,17 @@ export type ApprovalRow = {
   stuck?: { deactivated: readonly string[]; text: string };
   /** Why an outdated or approved approval doesn't cover the current content, such as "The description changed". */
   change?: string;
-  /** `by` are the people whose decisions led to the outcome. */
-  closed?: { outcome: ApprovalOutcome; at: number; by: readonly string[]; validUntil?: number; isArchived: boolean };
+  /** `by` are the people whose decisions led to the outcome, and `steps` has them by their steps. */
+  closed?: {
+    outcome: ApprovalOutcome;
+    at: number;
+    by: readonly string[];
+    steps: readonly { name: string; by: readonly string[] }[];
+    validUntil?: number;
+    isArchived: boolean;
+  };
+  /** Set in a list, but not in the result of a bulk action. */
+  evidence?: RowEvidence;
   /** When a `provisional` approval becomes final. */
   finalAt?: number;
   /** Set if votes alone passed it, so that it reads "Vote closed" instead of "Approved". */
@@ -63,6 +84,7 @@ export type HiddenApprovalRow = Pick<ApprovalRow, 'approvalId' | 'definition' | 
   /** How it ended, whatever has happened since. `provisional` is approved, but can still be undone. */
   outcome?: ApprovalOutcome | 'provisional';
   closedAt?: number;
+  definitionVersion?: number;
 };
 
 export type ListCounts = Record<ListState, Count>;

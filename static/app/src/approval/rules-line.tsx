@@ -14,7 +14,11 @@ export function RulesLine({ id, name, version, opensIn }: RulesView): ReactEleme
       {opensIn === undefined ? label : null}
       {opensIn === 'settings' ? <AppLink to={to.definitionVersion(id, version)}>{label}</AppLink> : null}
       {typeof opensIn === 'object' ? (
-        <button type="button" className="link" onClick={() => openSpaceDefinitions(opensIn, `${id}/versions/${version}`)}>
+        <button
+          type="button"
+          className="link"
+          onClick={() => openSpaceDefinitions(opensIn, `${id}/versions/${version}`)}
+        >
           {label}
         </button>
       ) : null}

@@ -135,6 +135,11 @@ export const allApprovalsTexts = {
   },
   hiddenSpace: { title: 'You can’t open this space', text: 'Ask one of its admins for access, or choose another.' },
 
+  evidence: {
+    definition: (name: string, version: number) => `${name}, version ${version}`,
+    originalRequester: (name: string) => `first requested by ${name}`,
+    pageVersion: (version: number) => `Page version ${version}`,
+  },
   csv: {
     fileName: 'approvals',
     columns: [
@@ -154,6 +159,11 @@ export const allApprovalsTexts = {
       'Valid until (UTC)',
       'Link',
       'Approval ID',
+      'Definition version',
+      'Original requester',
+      'Approved values',
+      'Page version',
+      'Decided by step',
     ] as const,
   },
   period: {

@@ -19,7 +19,8 @@ export const versionTexts = {
     what: 'the version',
     title: (name: string, version: number) => `${name}, version ${version}`,
     isLatest: 'This is the latest version.',
-    isEarlier: (latest: number) => `The latest version is ${latest}. Approvals keep the version that they started with.`,
+    isEarlier: (latest: number) =>
+      `The latest version is ${latest}. Approvals keep the version that they started with.`,
     export: 'Export as JSON',
     notExported: 'Couldn’t export the version',
   },

@@ -30,7 +30,7 @@ export const DEFINITION_TRIALS: readonly Trial[] = [
   {
     name: 'editing the largest definition',
     covers: [
-      ...['check', 'save', 'get', 'export', 'dry-run', 'archive'].map((name) => `definitions/${name}`),
+      ...['check', 'save', 'get', 'export', 'dry-run', 'archive', 'versions'].map((name) => `definitions/${name}`),
       'choices/fields',
       'choices/spaces',
     ],
@@ -49,6 +49,7 @@ export const DEFINITION_TRIALS: readonly Trial[] = [
       accepted(await admin('definitions/export', { id }));
       accepted(await admin('definitions/archive', { id, archived: true }));
       accepted(await admin('definitions/archive', { id, archived: false }));
+      expect(accepted(await admin('definitions/versions', { id })).rows).toHaveLength(3);
     },
   },
   {
@@ -64,7 +65,7 @@ export const DEFINITION_TRIALS: readonly Trial[] = [
   },
   {
     name: 'the definitions of a space, in both products',
-    covers: ['list', 'activity', 'check', 'dry-run', 'save', 'get', 'export', 'archive'].map(
+    covers: ['list', 'activity', 'check', 'dry-run', 'save', 'get', 'export', 'archive', 'versions'].map(
       (name) => `space-definitions/${name}`,
     ),
     async play(site) {
@@ -82,6 +83,7 @@ export const DEFINITION_TRIALS: readonly Trial[] = [
         accepted(await call('get', { id }));
         accepted(await call('export', { id }));
         accepted(await call('archive', { id, archived: true }));
+        accepted(await call('versions', { id }));
       }
     },
   },

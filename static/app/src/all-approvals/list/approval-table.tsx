@@ -2,6 +2,7 @@ import ArrowDownIcon from '@atlaskit/icon/core/arrow-down';
 import ArrowUpIcon from '@atlaskit/icon/core/arrow-up';
 import type { ReactElement } from 'react';
 import type { ApprovalRow } from '../../../../../src/app/contract';
+import { isUnnamedStep } from '../../../../../src/base/shared/steps/step-names';
 import { openTab } from '../../api';
 import { AppLink } from '../../frame/app-link';
 import { to } from '../../frame/destinations';
@@ -17,6 +18,7 @@ import { Instant } from '../../ui/time';
 import { type ListChoices, orderOf } from '../address';
 import type { Bulk } from '../bulk/use-bulk';
 import { formatAge } from '../duration';
+import { approvedValueLines, deciderLines } from './evidence-text';
 import styles from './list.module.css';
 import { badgeOf, detailsOf, nameOfRow, taskOf } from './row-text';
 import type { LoadedList } from './use-list';
@@ -38,7 +40,7 @@ export function ApprovalTable({ choices, open, list: { rows, mayReplace }, peopl
     ...(rows.some(isOpen) ? [selectColumn(rows, bulk)] : []),
     { title: titles.subject, short: '', cell: (row) => <SubjectCell row={row} people={people} /> },
     isClosed
-      ? { title: titles.decidedBy, cell: ({ closed }) => <PeopleCell ids={closed?.by ?? []} people={people} /> }
+      ? { title: titles.decidedBy, cell: (row) => <DecidersCell row={row} people={people} /> }
       : { title: titles.waitingFor, cell: (row) => <WaitingCell row={row} people={people} /> },
     timeColumn(choices, open),
     {
@@ -98,14 +100,36 @@ function timeColumn(choices: ListChoices, open: Props['open']): Column<ApprovalR
   };
 }
 
-const SubjectCell = ({ row: { subject, definition, requester }, people }: CellProps): ReactElement => (
-  <>
-    <button type="button" className={`link ${styles.title}`} onClick={() => openTab(subject.url)}>
-      <span className="secondary">{subject.kind === 'page' ? texts.page : subject.key}</span> {subject.title}
-    </button>
-    <p className="subtle">{joined(definition.name, people.nameOf(requester))}</p>
-  </>
-);
+/** A closed approval also says what was decided on, and under which rules. */
+function SubjectCell({ row, people }: CellProps): ReactElement {
+  const { subject, definition, requester, closed } = row;
+  const { definitionVersion, originalRequester = requester, pageVersion } = (closed && row.evidence) ?? {};
+  const origin = joined(
+    definitionVersion === undefined ? definition.name : texts.evidence.definition(definition.name, definitionVersion),
+    people.nameOf(requester),
+    originalRequester !== requester && texts.evidence.originalRequester(people.nameOf(originalRequester)),
+  );
+  const content = joined(
+    pageVersion !== undefined && texts.evidence.pageVersion(pageVersion),
+    ...approvedValueLines(row, people),
+  );
+  return (
+    <>
+      <button type="button" className={`link ${styles.title}`} onClick={() => openTab(subject.url)}>
+        <span className="secondary">{subject.kind === 'page' ? texts.page : subject.key}</span> {subject.title}
+      </button>
+      <p className="subtle">{origin}</p>
+      {content === '' ? null : <p className="subtle">{content}</p>}
+    </>
+  );
+}
+
+function DecidersCell({ row, people }: CellProps): ReactElement {
+  const { by = [], steps = [] } = row.closed ?? {};
+  const note =
+    steps.length > 1 ? joined(...deciderLines(row, people)) : steps.find(({ name }) => !isUnnamedStep(name))?.name;
+  return <PeopleCell ids={by} note={note} people={people} />;
+}
 
 /** An approved approval that is outdated needs a restart too. */
 const WaitingCell = ({ row: { open, requester, state }, people }: CellProps): ReactElement =>

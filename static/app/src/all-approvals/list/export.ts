@@ -5,6 +5,7 @@ import { type Exported, type ExportProgress, saveCsv } from '../../lists/export'
 import { loadPeople, type PeopleNames } from '../../people/people';
 import { allApprovalsTexts as texts } from '../../texts/all-approvals';
 import { type ListChoices, toListInput } from '../address';
+import { approvedValueLines, deciderLines } from './evidence-text';
 import { detailsOf, peopleIn, stateOf } from './row-text';
 
 /** Downloads the rows that match the filters. */
@@ -47,7 +48,7 @@ export function createRowSource(filters: Input<'all/approvals'>): RowSource {
 }
 
 function cellsOf(row: ApprovalRow, people: Pick<PeopleNames, 'nameOf'>, siteUrl: string): readonly string[] {
-  const { subject, open, closed } = row;
+  const { subject, open, closed, evidence } = row;
   const named = (ids: readonly string[] = []) => ids.map(people.nameOf).join(', ');
   return [
     subject.key,
@@ -66,5 +67,10 @@ function cellsOf(row: ApprovalRow, people: Pick<PeopleNames, 'nameOf'>, siteUrl:
     csvTime(closed?.validUntil),
     new URL(subject.url, siteUrl).href,
     row.approvalId,
+    String(evidence?.definitionVersion ?? ''),
+    evidence?.originalRequester === undefined ? '' : people.nameOf(evidence.originalRequester),
+    approvedValueLines(row, people).join('\n'),
+    String(evidence?.pageVersion ?? ''),
+    deciderLines(row, people).join('\n'),
   ];
 }

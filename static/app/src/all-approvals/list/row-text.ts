@@ -1,4 +1,5 @@
 import type { ApprovalRow, OpenProgress } from '../../../../../src/app/contract';
+import { peopleIn as peopleInText } from '../../approval/history-text';
 import { causeText, holdUpBadge, peopleInWait } from '../../approval/wait';
 import { joined } from '../../lists/names';
 import { passedLabel } from '../../lists/passed-label';
@@ -25,9 +26,10 @@ const TONES: Record<ApprovalRow['state'], Tone> = {
   cancelled: 'quiet',
 };
 
-export const peopleIn = ({ requester, open, stuck, closed, reassign }: ApprovalRow): readonly string[] => [
+export const peopleIn = ({ requester, open, stuck, closed, reassign, evidence }: ApprovalRow): readonly string[] => [
   requester,
-  ...[peopleInWait(open), stuck?.deactivated, closed?.by].flatMap((each) => each ?? []),
+  ...[peopleInWait(open), stuck?.deactivated, closed?.by, evidence?.originalRequester].flatMap((each) => each ?? []),
+  ...peopleInText({ text: evidence?.approvedValues.flat() ?? [] }),
   ...reassign.map(({ from }) => from),
 ];
 

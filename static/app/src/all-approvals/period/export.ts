@@ -76,6 +76,7 @@ function hiddenCellsOf(row: HiddenApprovalRow): readonly string[] {
     'Started at (UTC)': csvTime(startedAt),
     'Closed at (UTC)': csvTime(closedAt),
     'Approval ID': approvalId,
+    'Definition version': String(row.definitionVersion ?? ''),
   };
   return csv.columns.map((column) => cells[column] ?? '');
 }

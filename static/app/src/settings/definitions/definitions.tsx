@@ -63,7 +63,8 @@ export function Definitions({ allowsDirect = false }: { allowsDirect?: boolean }
   }
   if (detail === 'versions') {
     const versions = { label: versionTexts.title, route: `${route}/${id}/versions` };
-    if (/^[1-9]\d{0,8}$/.test(version)) return <DefinitionVersion key={key} id={id} version={Number(version)} back={versions} />;
+    if (/^[1-9]\d{0,8}$/.test(version))
+      return <DefinitionVersion key={key} id={id} version={Number(version)} back={versions} />;
     return <VersionList key={key} id={id} back={back} open={(chosen) => goTo(`${versions.route}/${chosen}`)} />;
   }
   if (id !== 'new') return <SavedDefinition key={key} {...editing} id={id} isCopy={detail === 'copy'} />;

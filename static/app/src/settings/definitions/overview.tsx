@@ -10,10 +10,12 @@ import { capitalize } from '../../form/part';
 import { useSource } from '../../form/source';
 import { AppLink, useOpen } from '../../frame/app-link';
 import { to } from '../../frame/destinations';
+import { useNavigation } from '../../frame/navigation';
 import { PageHeading } from '../../frame/page-heading';
 import { type LoadedPeople, usePeople } from '../../people/people';
 import { definitionTexts } from '../../texts/definitions';
 import { spaceDefinitionTexts as spaceTexts } from '../../texts/space-definitions';
+import { versionTexts } from '../../texts/versions';
 import { formatDate } from '../../ui/dates';
 import { Answered, Empty, Loading, Outcome } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
@@ -346,6 +348,7 @@ function Actions({
   copy,
 }: DefinitionRow & OpenHandlers & { isMoved: boolean; isShared: boolean }): ReactElement {
   const { api } = useSource();
+  const { route, goTo } = useNavigation();
   const archive = useChange(`${api}/archive`, {
     done: (changed) => (changed.archived ? texts.wasArchived : texts.wasRestored)(changed.name),
     outdates: [`${api}/list`, `${api}/activity`],
@@ -369,6 +372,7 @@ function Actions({
           name={name}
           items={[
             { label: isShared ? spaceTexts.copy : texts.duplicate, choose: () => copy(id) },
+            !isShared && { label: versionTexts.menu, choose: () => goTo(`${route}/${id}/versions`) },
             !isShared && { label: texts.export, choose: save },
             !isShared && { label: archived ? texts.restore : texts.archive, choose: move },
           ]}

@@ -57,7 +57,12 @@ function VersionTable({ pages, open }: Pick<Props, 'open'> & { pages: readonly D
   );
 }
 
-const VersionCell = ({ version, isKept, isLatest, open }: VersionRow & Pick<Props, 'open'> & { isLatest: boolean }): ReactElement => (
+const VersionCell = ({
+  version,
+  isKept,
+  isLatest,
+  open,
+}: VersionRow & Pick<Props, 'open'> & { isLatest: boolean }): ReactElement => (
   <div>
     {isKept ? (
       <button type="button" className="link" onClick={() => open(version)}>

@@ -24,7 +24,12 @@ export function DefinitionVersion({ id, version, back }: Props): ReactElement {
       whenAccepted(({ fileName, json }) => saveFile({ fileName, text: json, type: 'application/json' })),
     );
   return (
-    <Opened title={versionTexts.version(version)} back={back} query={query(`${source.api}/get`, { id, version })} what={texts.what}>
+    <Opened
+      title={versionTexts.version(version)}
+      back={back}
+      query={query(`${source.api}/get`, { id, version })}
+      what={texts.what}
+    >
       {({ form, space, latestVersion = version }) => (
         <SourceContext.Provider value={{ ...source, space }}>
           <PageHeading
