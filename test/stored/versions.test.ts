@@ -1,9 +1,9 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { accepted } from '../support/story';
-import { openAskingSite } from './upgraded-site';
+import { openNoticesSite } from './upgraded-site';
 
 it('keeps the latest version of a definition from before, and still shows what was logged about the others', async () => {
-  const site = await openAskingSite();
+  const site = await openNoticesSite();
   onTestFinished(() => site.close());
   const { id, version } = accepted(await site.admin('definitions/list')).find((row) => row.version > 1) ?? {};
   const { form } = accepted(await site.admin('definitions/get', { id }));

@@ -13,7 +13,7 @@ export async function fetchRulesView(
   present: Subject,
 ): Promise<RulesView | undefined> {
   const rules = toRulesView(approval);
-  const role = rules && (await roles.fetchRole(approval, { present }));
+  const role = rules && (await roles.fetchViewerRole(approval, present));
   if (rules === undefined || role === undefined) return rules;
   const space = (await definitions.find(approval.definition.id))?.definition.space;
   const opensInSpace = space !== undefined && isInSpace(locationOf(space), present);
