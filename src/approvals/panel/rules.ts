@@ -13,8 +13,12 @@ export async function fetchRulesView(
   present: Subject,
 ): Promise<RulesView | undefined> {
   const rules = toRulesView(approval);
-  const role = rules && (await roles.fetchViewerRole(approval, present));
-  if (rules === undefined || role === undefined) return rules;
+  if (rules === undefined) return undefined;
+  // Most readers of a page aren't admins, and may have no Jira.
+  const role = await (present.kind === 'page'
+    ? roles.fetchViewerRole(approval, present)
+    : roles.fetchRole(approval, { present }));
+  if (role === undefined) return rules;
   const space = (await definitions.find(approval.definition.id))?.definition.space;
   const opensInSpace = space !== undefined && isInSpace(locationOf(space), present);
   // An admin of Confluence may have no Jira, so the space's own settings come first there.

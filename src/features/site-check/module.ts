@@ -5,6 +5,7 @@ import type { Module } from '../module';
  *
  * The check can't test these assumptions. The more harmful ones are in docs/engineers/development.md.
  * - The portal follows the app's property.
+ * - Navigating to a module in a space's settings opens its `path`, as the link to a definition's version needs.
  * - Realtime's signals from tasks reach pages in both products, are replayed to a late subscriber, and a token lasts
  *   long enough.
  * - The router finishes in 45 seconds, and recognizes its own writes.
