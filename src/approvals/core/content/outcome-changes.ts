@@ -68,7 +68,7 @@ export function approvedFields(approval: Approval): readonly FieldValue[] {
 }
 
 /** `atClose` is stored only once a value has changed after the approval. */
-const valuesWhenApproved = (approval: Approval): readonly FieldValue[] =>
+export const valuesWhenApproved = (approval: Approval): readonly FieldValue[] =>
   approval.fields?.atClose ?? currentFields(approval);
 
 /** The sequence number of the last change of a value before the approval, or 0. */

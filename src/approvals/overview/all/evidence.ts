@@ -2,8 +2,8 @@ import { auditKey, parseEntry } from '../../../base/ledger/audit';
 import type { Store } from '../../../base/ports';
 import { withoutNewer } from '../../../base/shared/newer-rows';
 import type { TextWithPeople } from '../../../base/shared/text/with-people';
+import { valuesWhenApproved } from '../../core/content/outcome-changes';
 import { closingVersionOf } from '../../core/content/page-versions';
-import { currentFields } from '../../core/fields/fields';
 import type { Approval } from '../../core/model';
 import { valueLines } from '../../store/approved';
 import { toRulesView } from '../../views/rules-view';
@@ -39,7 +39,7 @@ export async function loadFirstRequesters(
 
 function approvedValuesOf(approval: Approval): readonly TextWithPeople[] {
   if (!wereFieldsReadInTime(approval)) return [];
-  const all = approval.fields?.atClose ?? currentFields(approval);
+  const all = valuesWhenApproved(approval);
   const charsUpTo = (index: number): number => all.slice(0, index + 1).reduce((sum, { text }) => sum + text.length, 0);
   const values = all.filter((_, index) => charsUpTo(index) <= MAX_VALUE_CHARS);
   return valueLines({ values, omitted: all.length - values.length || undefined });

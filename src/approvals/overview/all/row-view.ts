@@ -2,15 +2,16 @@ import type { AccountId, Instant } from '../../../base/shared/brand';
 import { unquotedChangeText } from '../../../site/subjects/core/change-text';
 import type { Subject } from '../../../site/subjects/core/model';
 import { hasChangedSinceDecision, isPassedByVote } from '../../core/approval';
-import { decidersOf } from '../../core/content/approved-text';
+import { decidersByStep } from '../../core/content/approved-text';
 import { overdueSince } from '../../core/deadlines/overdue';
 import type { Approval, ApprovalOutcome, ClosedApproval, DecisionKind, PendingApproval } from '../../core/model';
 import { isRunning } from '../../core/steps/waiting';
-import { withNumberedRows } from '../../core/table/labels';
+import { withNumberedRows, withRowLabels } from '../../core/table/labels';
 import { type WaitState, waitStateOf } from '../../core/turns/wait-state';
 import { listedSubject, rankedStageOf, spaceRef, stageOf } from '../../core/verdict/listing';
 import { verdictOf } from '../../core/verdict/verdict';
 import { approvedForOther } from '../../notify/words/conditions';
+import { toRulesView } from '../../views/rules-view';
 import { toStuckView, toWaitView } from '../../views/wait-view';
 import { isBehind } from '../search/catch-up';
 import type { ApprovalRow, HiddenApprovalRow, OpenProgress } from './contract';
@@ -54,7 +55,12 @@ export function toApprovalRow(approval: Approval, { subject, viewer, at }: Facts
 /** Says no more than an audit export does. */
 export function toHiddenRow(approval: Approval): HiddenApprovalRow {
   const { id: approvalId, definition, startedAt } = approval;
-  const row = { approvalId, definition: { id: definition.id, name: definition.name }, startedAt };
+  const row = {
+    approvalId,
+    definition: { id: definition.id, name: definition.name },
+    definitionVersion: toRulesView(approval)?.version,
+    startedAt,
+  };
   if (approval.status === 'pending') return row;
   return {
     ...row,
@@ -103,11 +109,13 @@ function openProgressOf(approval: PendingApproval, wait: WaitState): OpenProgres
 }
 
 function closedSummaryOf(approval: ClosedApproval): ApprovalRow['closed'] {
-  const { status: outcome, closedAt: at, validUntil, shelved, steps } = approval;
+  const { status: outcome, closedAt: at, validUntil, shelved } = approval;
+  const { steps } = withRowLabels(approval);
   // People who voted in an earlier step didn't reject anything.
   const deciding = outcome === 'rejected' ? steps.filter(({ status }) => status === 'rejected') : steps;
-  const by = decidersOf({ ...approval, steps: deciding }, DECIDING[outcome]);
-  return { outcome, at, by, validUntil, isArchived: shelved?.as === 'archived' };
+  const decided = decidersByStep({ ...approval, steps: deciding }, DECIDING[outcome]);
+  const by = [...new Set(decided.flatMap((step) => step.by))];
+  return { outcome, at, by, steps: decided, validUntil, isArchived: shelved?.as === 'archived' };
 }
 
 function whyStepsAreMissing(approval: Approval, missingSteps: readonly number[]): string {
