@@ -3,7 +3,7 @@ import { withImpliedWatch } from '../../src/approvals/core/content/watch-policy'
 import type { Definition } from '../../src/approvals/core/definition';
 import { isContentField } from '../../src/base/shared/fields';
 import { watchedParts } from '../../src/site/subjects/core/watched';
-import { type Form, newForm, newStep, type StepForm } from '../../static/app/src/settings/definitions/form';
+import { type Form, NOBODY, newForm, newStep, type StepForm } from '../../static/app/src/settings/definitions/form';
 import {
   impliedFields,
   isWatchable,
@@ -49,6 +49,16 @@ describe('the list of watched content in the editor', () => {
 
     expect(impliedFields(form)).toEqual(['owner', 'duedate', 'issuetype']);
     expect(implied?.parts.toSorted()).toEqual(impliedFields(form).toSorted());
+  });
+
+  it('also names the field of a table, and those that can approve without asking', () => {
+    const asks = { type: 'table', fact: 'field:department', rows: [], otherwise: NOBODY } as const;
+    const { terms, ...rest } = formWith({}, { ...newStep(), asks });
+    const form: Form = { ...rest, terms: { ...terms, approveWhen: { op: 'below', fact: 'field:amount', value: 5 } } };
+    const { implied } = withImpliedWatch(form as unknown as Definition, subjectState()).terms.changes;
+
+    expect(impliedFields(form)).toEqual(['amount', 'department']);
+    expect(implied?.parts.toSorted()).toEqual(impliedFields(form));
   });
 });
 

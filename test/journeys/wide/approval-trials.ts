@@ -3,11 +3,13 @@ import { DEFINITION_TRIALS } from './approvals/definitions';
 import { HEALTH_TRIALS } from './approvals/health';
 import { LIST_TRIALS } from './approvals/lists';
 import { PANEL_TRIALS } from './approvals/panel';
+import { PASTED_NAMES_TRIAL } from './approvals/pasted-names';
 import type { Trial } from './trial';
 
 /** The calls of the pages about approvals and their definitions, and the daily jobs for definitions. */
 export const APPROVAL_TRIALS: readonly Trial[] = [
   ...DEFINITION_TRIALS,
+  PASTED_NAMES_TRIAL,
   ...LIST_TRIALS,
   ...PANEL_TRIALS,
   ...HEALTH_TRIALS,
