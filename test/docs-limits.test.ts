@@ -6,7 +6,7 @@ import { MAX_COMMENT_CHARS } from '../src/approvals/core/model';
 import { MAX_KEYS } from '../src/approvals/definition/check/scope';
 import { MAX_PARTS } from '../src/approvals/definition/check/terms';
 import { MAX_FOUND } from '../src/approvals/process/step-members';
-import { MAX_STEPS, MAX_TABLE_ROWS } from '../src/approvals/schema/definition-contract';
+import { MAX_TABLE_ROWS } from '../src/approvals/schema/definition-contract';
 import { startInput } from '../src/approvals/web-api/inputs';
 import { LIMITS as ON_CALL } from '../src/assignments/core/on-call/limits';
 import {
@@ -21,6 +21,7 @@ import { PER_TASK } from '../src/base/ledger/sweep';
 import { DAY_MS, MINUTE_MS } from '../src/base/shared/durations';
 import { REPLACEMENT_LIMITS } from '../src/base/shared/replacement-limits';
 import { RUN_LIMITS } from '../src/base/shared/size';
+import { MAX_STEPS } from '../src/base/shared/steps/limits';
 import { SHARED_QUOTA } from '../src/clients/atlassian/points';
 import { TIMEOUT_MS } from '../src/clients/slack/timeouts';
 import { MAX_SIGNALS } from '../src/features/first-views/signals';

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { MAX_PEOPLE } from '../src/approvals/core/definition';
-import { MAX_STEPS } from '../src/approvals/schema/definition-contract';
+import { MAX_STEPS } from '../src/base/shared/steps/limits';
 import { appManifest, SCOPES } from '../src/features/slack-setup/app-manifest';
 import { MAX_CONNECTIONS } from '../src/messaging/workspaces/model';
 

@@ -37,7 +37,6 @@ type FormerStart = Pick<DefinitionDraft, 'scope' | 'startWhen'> & { readonly sta
 
 /** Keeps an approval's record well under 240 KiB, the most that Forge stores in one value. */
 export const MAX_PEOPLE = 100;
-export const MAX_STEPS = 50;
 /** The most options that a vote can have. */
 export const MAX_OPTIONS = 20;
 

@@ -8,10 +8,10 @@ import {
 } from '../../base/shared/faults';
 import { isSameName } from '../../base/shared/names';
 import { err, ok, type Result } from '../../base/shared/result';
+import { MAX_STEPS } from '../../base/shared/steps/limits';
 import { checkCondition } from '../../site/subjects/conditions/check-condition';
 import { type DefinitionDraft, MAX_PEOPLE, type StepDefinition } from '../core/definition';
 import { DIRECT_NAME } from '../core/direct';
-import { MAX_STEPS } from '../schema/definition-contract';
 import type { DraftParts } from '../schema/definition-draft';
 import { checkScope, checkWithinScope } from './check/scope';
 import { checkStep, MAX_NAME_CHARS, namedCountOf } from './check/step';

@@ -208,5 +208,4 @@ export type PlainStepDefinition = Omit<StepDefinition, 'asks'> & { readonly asks
 export type QuorumRule = DeepReadonly<z.output<typeof rule>>;
 export type Terms = DeepReadonly<z.output<typeof definedTerms>>;
 
-export const MAX_STEPS = 50;
 export const MAX_TABLE_ROWS = 200;

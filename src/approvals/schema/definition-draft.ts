@@ -5,16 +5,10 @@ import { asRecord, type DeepReadonly, MAX_ISSUES, toIssues } from '../../base/sh
 import { err, ok, type Result } from '../../base/shared/result';
 import { parseBoundedJson } from '../../base/shared/size';
 import { withFileDefaults } from '../../base/shared/steps/file-defaults';
+import { MAX_STEPS } from '../../base/shared/steps/limits';
 import { withoutIds } from '../../site/subjects/core/naming';
 import { mapDefinitionIds } from '../core/definition-ids';
-import {
-  definedStep,
-  definitionParts,
-  MAX_STEPS,
-  MAX_TABLE_ROWS,
-  type StepDefinition,
-  text,
-} from './definition-contract';
+import { definedStep, definitionParts, MAX_TABLE_ROWS, type StepDefinition, text } from './definition-contract';
 
 /** Marks a file as an exported definition. */
 export const FILE_MARK = { baton: 'approval-definition', format: 1 } as const;

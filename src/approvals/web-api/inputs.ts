@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { toApprovalId } from '../../base/shared/brand';
+import { MAX_STEPS } from '../../base/shared/steps/limits';
 import { moment } from '../../base/time/moment-schema';
 import {
   cursor,
@@ -14,7 +15,6 @@ import { MAX_PEOPLE } from '../core/definition';
 import { MUST_APPROVE } from '../core/direct';
 import { MAX_REASON_CHARS } from '../core/model';
 import { LIST_STATES } from '../overview/search/filter';
-import { MAX_STEPS } from '../schema/definition-contract';
 import { optionalReason } from '../views/inputs';
 
 export const pageId = text(z.regex(/^\d+$/, 'must be the id of a page: digits'));

@@ -1,4 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
+import { measured } from '../../../bench/usage';
 import { CUSTOMER, withCustomer } from '../../../sandbox/world/service-desk';
 import { defaultWorld } from '../../../sandbox/world/world';
 import { COMPONENTS, DEPARTMENT } from '../../support/list-values';
@@ -98,4 +99,29 @@ it('asks for a changed value from today’s table, or from the first one once th
   expect((await story.approval()).outdated).toBe(false);
   await setDepartment(MARKETING);
   expect((await story.approval()).missing).toContain('step “Budget (Warehouse)” was approved for another value');
+});
+
+it('makes the same calls with 200 rows as with two, and a click makes those of a step without a table', async () => {
+  async function costsWith(rows: number) {
+    const story = await open();
+    const names = ['Engineering', ...Array.from({ length: rows - 1 }, (_, n) => `Team ${n}`)];
+    for (const name of names.slice(1)) story.sandbox.jira.addValue(DEPARTMENT.id, name);
+    const table = tableOf(DEPARTMENT, Object.fromEntries(names.map((name) => [name, users('ben')])));
+    const plain = step(['ben'], { name: 'Budget' });
+    await story.define('Order', [rows === 0 ? plain : table], { terms: { details: [DEPARTMENT.id] } });
+    await story.editItem(SHOP_1.id, PEOPLE.ada.accountId, { [DEPARTMENT.id]: ENGINEERING });
+    await story.settle(10);
+    const callsOf = async (act: () => Promise<unknown>) => {
+      const { reads, writes, points, slack } = (await measured(story.sandbox, act)).usage;
+      return { reads, writes, points, slack };
+    };
+    const start = await callsOf(() => story.start('Order'));
+    const size = JSON.stringify(story.stored('approval')).length;
+    return { start, size, click: await callsOf(() => story.press('ben', 'approve')) };
+  }
+
+  const [withoutTable, small, large] = [await costsWith(0), await costsWith(2), await costsWith(200)];
+
+  expect(large).toEqual(small);
+  expect(large.click).toEqual(withoutTable.click);
 });

@@ -1,7 +1,8 @@
 import type { Instant } from '../../../base/shared/brand';
 import { isSameJson } from '../../../base/shared/same-json';
+import { MAX_STEPS } from '../../../base/shared/steps/limits';
 import { furthestReachedIndex, scheduleSteps } from '../commands/conditions/schedule-steps';
-import { type ApproverSource, MAX_PEOPLE, MAX_STEPS } from '../definition';
+import { type ApproverSource, MAX_PEOPLE } from '../definition';
 import type { ApprovalEvent } from '../event';
 import { type FieldSource, tableFieldOf } from '../fields/fields';
 import type { Approval, Approver, RowValue, Step } from '../model';

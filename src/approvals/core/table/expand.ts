@@ -1,5 +1,6 @@
+import { MAX_STEPS } from '../../../base/shared/steps/limits';
 import type { SubjectFacts } from '../../../site/subjects/core/model';
-import { MAX_PEOPLE, MAX_STEPS, type PlainStepDefinition, type StepDefinition } from '../definition';
+import { MAX_PEOPLE, type PlainStepDefinition, type StepDefinition } from '../definition';
 import type { Step } from '../model';
 import { NO_ONE } from './rows';
 import { matchRows, type RowMatch, valuesIn } from './values';

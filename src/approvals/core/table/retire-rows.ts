@@ -8,8 +8,8 @@ import { isObjection, isPassed, termsOf } from '../steps/steps';
 import { type ApprovalTransition, andThen, withStep } from '../transition';
 import { awaitsResubmission, rowEvent, valuesLeftIn } from './change-rows';
 import { uncoveredValues } from './coverage';
-import { type IndexedRow, liveRowsOf, NO_ONE, type TableSteps, tablesIn } from './rows';
-import { valuesIn } from './values';
+import { type IndexedRow, lacksRow, liveRowsOf, NO_ONE, type TableSteps, tablesIn } from './rows';
+import { hasValue, valuesIn } from './values';
 
 /**
  * Leaves out the rows whose values have gone from the subject, so that no one is asked in vain. A row in which someone
@@ -29,7 +29,10 @@ function retireInTable(approval: Approval, position: number, facts: SubjectFacts
   if (table === undefined || awaitsResubmission(table) || uncoveredValues(table, facts).length > 0) return unchanged;
 
   const present = valuesIn(facts, table.fact);
-  const hasItsValue = ({ step }: IndexedRow): boolean => valuesLeftIn(step, present).length > 0;
+  const staffedValues = table.rows.flatMap(({ step }) => (lacksRow(step) ? [] : step.row.values));
+  // A step that was stuck for lack of room isn't needed for the values that other steps have taken over since.
+  const hasItsValue = ({ step }: IndexedRow): boolean =>
+    valuesLeftIn(step, present).some((value) => !lacksRow(step) || !hasValue(staffedValues, value));
   const unneeded = liveRowsOf(table).filter((row) => !hasItsValue(row) && mayLeave(row.step));
   const remaining = liveRowsOf(table).find(hasItsValue);
   if (unneeded.length === 0 || remaining === undefined) return unchanged;

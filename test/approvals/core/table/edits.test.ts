@@ -142,6 +142,13 @@ describe('a changed value', () => {
     expect(story.edit(['Sales', 'Legal']).decide(ADA).approval().steps[1].deadlock.reason).toBe('nobody-to-ask');
   });
 
+  it('ends a stuck step once another one has taken its values', () => {
+    const story = Object.assign(purchase([budget()], ['Sales']), { today: [] }).edit(['Sales', 'Marketing', 'IT']);
+    story.today = [budget()];
+
+    expect(story.edit(['Sales', 'Marketing']).decide(ADA).approval().status).toBe('approved');
+  });
+
   it('asks the same person again, in one step', () => {
     const story = purchase([budget(), cfo()], ['Sales']).decide(ADA).edit(['Sales', 'Marketing']);
 

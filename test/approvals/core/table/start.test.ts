@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { MAX_STEPS } from '../../../../src/approvals/core/definition';
 import { groupsOf } from '../../../../src/approvals/core/steps/steps';
 import { withNumberedRows, withoutRows, withRowLabels } from '../../../../src/approvals/core/table/labels';
 import { stepRowText } from '../../../../src/approvals/notify/words/step-row';
+import { MAX_STEPS } from '../../../../src/base/shared/steps/limits';
 import { ADA, ANY, BEN, crowd, step } from '../../../support/builders';
 import { budget, cfo, FACT, GAIL, people, purchase, ROWS, row, stateWith } from './purchase';
 

@@ -1,7 +1,7 @@
 import Button from '@atlaskit/button/new';
 import AddIcon from '@atlaskit/icon/core/add';
 import { type ReactElement, useState } from 'react';
-import { MAX_STEPS } from '../../../../../src/approvals/schema/definition-contract';
+import { MAX_STEPS } from '../../../../../src/base/shared/steps/limits';
 import { isUnnamedStep } from '../../../../../src/base/shared/steps/step-names';
 import { type FormPart, items, member } from '../../form/part';
 import { DragHandle, useReorder } from '../../form/reorder';
