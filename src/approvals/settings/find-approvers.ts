@@ -22,6 +22,9 @@ const NAMES_AT_ONCE = 20;
 /** Jira's search returns no more, so a namesake could be missing from a list of this length. */
 const FULL_LIST = 20;
 const ONLY_IN_JIRA = refused('A table can’t be pasted in a Confluence space. Choose the approvers in each row.');
+const MAY_NOT_BROWSE = refused(
+  'To look up approvers, you need the permission “Browse users and groups”. Ask a Jira admin.',
+);
 
 const input = z.object({
   names: z.array(z.string().check(z.minLength(1), z.maxLength(MAX_NAME_CHARS))).check(z.maxLength(MAX_NAMES_AT_ONCE)),
@@ -36,9 +39,11 @@ export function createFindApproverCalls(deps: SpaceAdminDeps & { jira: Directory
     'space-definitions/find-approvers': call({
       access: 'user',
       input,
-      run: forAdmins(async (wanted: z.output<typeof input>, { admin }) =>
-        admin.space.product === 'jira' ? run(wanted) : ONLY_IN_JIRA,
-      ),
+      run: forAdmins(async (wanted: z.output<typeof input>, { admin }) => {
+        if (admin.space.product !== 'jira') return ONLY_IN_JIRA;
+        // Without this permission, Jira's search finds no one, as if every name were wrong.
+        return admin.permissions?.includes('USER_PICKER') ? run(wanted) : MAY_NOT_BROWSE;
+      }),
     }),
   };
 }
