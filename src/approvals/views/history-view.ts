@@ -422,9 +422,13 @@ const askedText = (asked: readonly PersonId[], step: string): TextWithPeople => 
 const openedText = ({ asked = [] }: EventOf<'step.opened'>, step: string): TextWithPeople =>
   asked.length === 0 ? [`${step} opened`] : askedText(asked, step);
 
-function staffedText(approval: Approval, { asked, left, neverAsked = [] }: StaffingNews, step: string): TextWithPeople {
+function staffedText(approval: Approval, news: StaffingNews, step: string): TextWithPeople {
+  const { left, instead = [], neverAsked = [] } = news;
+  const asked = news.asked.filter((id) => !instead.includes(id));
   const sentences: TextWithPeople[] = [];
   if (asked.length > 0) sentences.push(askedText(asked, step));
+  if (asked.length < news.asked.length)
+    sentences.push([`Asked in ${step} because too few other approvers were left: `, ...people(instead)]);
   if (left.length > 0) sentences.push([`No longer asked in ${step}: `, ...people(left)]);
   for (const person of neverAsked) {
     const because = shownReason(approval, person.id, person.because);

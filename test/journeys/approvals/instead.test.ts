@@ -21,6 +21,10 @@ describe('“If no one is left, ask…”', () => {
       { id: ben.accountId, left: 'Not asked: this person reported the work item.' },
       { id: cleo.accountId, isInstead: true },
     ]);
+    const approvalId = (await story.approval('ada', place)).id;
+    expect(JSON.stringify(await story.at(place, 'approvals/history', 'ada', { approvalId }))).toContain(
+      'Asked in “Budget” because too few other approvers were left',
+    );
     expect(await story.decide('ben', 'approve', { place })).toMatchObject({ ok: false });
     expect(accepted(await story.decide('cleo', 'approve', { place })).state).toBe('approved');
   });
@@ -41,6 +45,31 @@ describe('“If no one is left, ask…”', () => {
     expect(JSON.stringify(story.messages('ada'))).not.toContain('stuck');
     expect(story.requests('cleo')).toHaveLength(1);
     expect(accepted(await story.decide('cleo', 'approve', { place })).state).toBe('approved');
+  });
+
+  it('asks a group, which Test shows, but reads it only when it is needed', async () => {
+    const story = await openStory();
+    const { id, name } = story.sandbox.world.groups[0];
+    const instead = { type: 'group', groups: [{ id, name }] };
+    await story.define('By Dev', [anyOf('Budget', ['dev'], { instead })]);
+    const before = story.sandbox.invocations().length;
+    await story.start('By Dev');
+    const calls = () =>
+      JSON.stringify(
+        story.sandbox
+          .invocations()
+          .slice(before)
+          .flatMap(({ restCalls }) => restCalls),
+      );
+    expect(calls()).not.toContain('group/member');
+
+    const definition = { name: 'By Ada', steps: [anyOf('Budget', ['ada'], { instead })] };
+    const subject = { kind: 'work-item', id: story.sandbox.world.workItems[0].id };
+    const [tested] = accepted(await story.admin('definitions/dry-run', { definition, subject })).steps;
+
+    expect(calls()).toContain('group/member');
+    expect(tested?.problem).toBeUndefined();
+    expect(tested?.people).toMatchObject([ben, cleo].map(({ accountId }) => ({ id: accountId, isInstead: true })));
   });
 
   it('is named to the definition’s owner when a step is stuck without it', async () => {

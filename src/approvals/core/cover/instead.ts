@@ -4,7 +4,7 @@ import type { Approval, Approver, ExcludedPerson, Step } from '../model';
 import { answersAsEditor } from '../steps/editor-answers';
 import { eligibleStaffing } from '../steps/eligibility';
 import { mergeApprovers } from '../steps/merge-approvers';
-import { areEnough, countSeats, isInsteadSeat, seatsIn, seatsOnOpening } from '../steps/quorum';
+import { areEnough, countSeats, isInsteadSeat, needsAllToAgree, seatsIn, seatsOnOpening } from '../steps/quorum';
 import { hasInsteadSeats } from '../steps/steps';
 import { lacksRow } from '../table/rows';
 import { askedEditorsOf, withEditorsMarked } from '../turns/asked-editors';
@@ -61,7 +61,8 @@ export function neededStaffing(approval: Approval, index: number, found: Staffin
   const position = { approval, index, step };
   const eligible = eligibleStaffing(approval, index, found);
   const wider = withoutUnaskedInstead(step, eligible);
-  const withoutAuthors = leaveOut(wider, dispensableAuthors(position));
+  // Where all must agree, an author keeps their veto. Under any other quorum, their consent alone might pass the step.
+  const withoutAuthors = leaveOut(wider, needsAllToAgree(step.quorum) ? [] : dispensableAuthors(position));
   if (areAllEnough(position, withoutAuthors)) return withoutAuthors;
   // Those who are in the step stay even if they aren't enough, and so can still object.
   if (hasInsteadSeats(step) || areAllEnough(position, wider)) return wider;
@@ -100,9 +101,11 @@ function leaveOut(staffing: Staffing, authors: readonly ExcludedPerson[]): Staff
   };
 }
 
-/** An author keeps a seat that they were given by hand, have used, or hold as an editor so that they can object. */
+/** An author keeps a seat that they were given by hand, have approved or objected in, or hold as an editor. */
 function dispensableAuthors({ approval, index, step }: Position): readonly ExcludedPerson[] {
-  const keptSeats = step.approvers.filter((seat) => hasAnswered(seat) || (seat.added && !seat.left));
+  const hasTakenSide = (seat: Approver): boolean =>
+    hasAnswered(seat.decision?.kind === 'abstain' ? { ...seat, decision: undefined } : seat);
+  const keptSeats = step.approvers.filter((seat) => hasTakenSide(seat) || (seat.added && !seat.left));
   const staying = [...keptSeats.map(({ id }) => id), ...askedEditorsOf(approval, step)];
   return authorsToSpare(approval, index).filter(({ id }) => !staying.includes(id));
 }

@@ -115,6 +115,9 @@ export function isVetoed(step: QuorumInput): boolean {
 export const canVetoLeaveStuck = (quorum: Quorum): boolean =>
   (quorum.fail ?? 1) > 1 && rulesOf(quorum).every((rule) => rule.type === 'named' || needsEveryone(rule));
 
+/** Whether the step can't pass against any one approver, or without them. */
+export const needsAllToAgree = (quorum: Quorum): boolean => rulesOf(quorum).every(needsEveryone);
+
 const needsEveryone = (rule: QuorumRule): boolean =>
   rule.type === 'all' || (rule.type === 'percent' && rule.percent === 100);
 

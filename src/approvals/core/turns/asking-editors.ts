@@ -5,7 +5,7 @@ import { areEnough } from '../steps/quorum';
 import { requestersOf, unapprovedEditorsOf } from '../steps/stand-in';
 import { currentApprovers } from '../steps/steps';
 import { excludesOnlyRequester } from './asked-editors';
-import { listedIn } from './editor-seats';
+import { expectedInstead, listedIn } from './editor-seats';
 import {
   asksAsRequester,
   countedAsRequesters,
@@ -48,9 +48,13 @@ export function leavesNoApprover(
 ): boolean {
   return approval.steps.some((step, index) => {
     if (step.status === 'left-out' || !excludesOnlyRequester(step)) return false;
-    if (isNeededEditor(approval, step, approversOf(step, index), by)) return true;
-    const eligible = approversOf(step, index).filter((id) => !isAmong(requestersOf(approval), id));
-    // If no one is eligible to begin with, or known without a lookup, it isn't `by` who leaves the step empty.
+    const [own, instead] = [approversOf(step, index), expectedInstead(step, step)];
+    // Only a lookup can tell whom such a step asks.
+    if (own.length === 0 || instead === undefined) return false;
+    const approvers = [...new Set([...own, ...instead])];
+    if (isNeededEditor(approval, step, approvers, by)) return true;
+    const eligible = approvers.filter((id) => !isAmong(requestersOf(approval), id));
+    // If no one is eligible to begin with, it isn't `by` who leaves the step empty.
     return eligible.length > 0 && eligible.every((id) => isUnvouched(approval, by, id));
   });
 }

@@ -51,7 +51,10 @@ export function hasTooFewWithout(
     const applies = step === undefined ? defined.when === undefined : step.status !== 'left-out';
     if (!applies || !excludesOnlyRequester(defined)) return false;
     const inactive = step?.excluded.filter(({ because }) => because === 'inactive').map(({ id }) => id) ?? [];
-    const approvers = expectedApprovers(approval, defined, index).filter((id) => !inactive.includes(id));
+    const instead = expectedInstead(defined, step);
+    if (instead === undefined) return false;
+    const everyone = new Set([...expectedApprovers(approval, defined, index), ...instead]);
+    const approvers = [...everyone].filter((id) => !inactive.includes(id));
     const remaining = approvers.filter((id) => !excluded.has(id));
     return areEnough(defined.quorum, approvers) && !areEnough(defined.quorum, remaining);
   });
@@ -83,6 +86,16 @@ function expectedApprovers(approval: Approval, { asks }: Pick<Step, 'asks'>, ind
   if (asks.type === 'chosen') return listedIn(approval, step, index);
   const found = step.approvers.filter(({ added, left }) => !added && (!left || left.reason === 'reassigned'));
   return [...new Set([...found, ...step.excluded].map(({ id }) => id))];
+}
+
+/** Whom a new request would ask if no one is left. Undefined for a group that the step hasn't had to look up. */
+export function expectedInstead(
+  { instead }: Pick<Step, 'instead'>,
+  step: Step | undefined,
+): readonly PersonId[] | undefined {
+  if (instead?.type !== 'group') return instead?.people ?? [];
+  const members = step?.approvers.filter(({ isInstead }) => isInstead).map(({ id }) => id);
+  return members?.length ? members : undefined;
 }
 
 /** The people whom a restart would ask, with an admin's replacements. Empty if only a lookup can tell. */

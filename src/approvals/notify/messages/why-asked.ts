@@ -1,6 +1,7 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { list } from '../../../base/shared/format';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
+import { authorsToSpare } from '../../core/cover/spared-people';
 import type { Approval, ExcludedPerson, Step } from '../../core/model';
 import { isInsteadSeat } from '../../core/steps/quorum';
 import type { Seat } from '../../core/steps/seat';
@@ -9,28 +10,30 @@ import { namesFor } from './message';
 
 /** Explains a request that its reader wouldn't expect. It names people and steps, so it isn't for outside readers. */
 export const whyAskedNotes = (approval: Approval, seat: Seat, reader: PersonId): readonly Phrase[] => [
-  ...insteadNotes(seat, reader),
+  ...insteadNotes(approval, seat, reader),
   ...secondStepNotes(approval, seat, reader),
 ];
 
-function insteadNotes({ step, approver }: Seat, reader: PersonId): readonly Phrase[] {
+function insteadNotes(approval: Approval, { index, step, approver }: Seat, reader: PersonId): readonly Phrase[] {
   if (!isInsteadSeat(step, approver)) return [];
   const who = approver.id === reader ? phrase`You’re` : phrase`${{ person: approver.id }} is`;
-  const people = withOwnWorkIn(step);
-  return people.length === 0
-    ? [phrase`${who} asked because this step has too few other approvers.`]
-    : [phrase`${who} asked because ${namesFor(reader, people)} can’t approve their own work.`];
+  const people = withOwnWorkIn(step, authorsToSpare(approval, index));
+  if (people.length === 0) return [phrase`${who} asked because this step has too few other approvers.`];
+  const alone = currentApprovers(step).some(({ id }) => people.includes(id)) ? ' alone' : '';
+  return [phrase`${who} asked because ${namesFor(reader, people)} can’t approve their own work${alone}.`];
 }
 
 const NOT_OWN_WORK: readonly ExcludedPerson['because'][] = ['inactive', 'earlier-deciders'];
 
 /** The step's own approvers who have requested, written, or edited the subject, or who work on it. */
-function withOwnWorkIn(step: Step): readonly PersonId[] {
+function withOwnWorkIn(step: Step, authors: readonly ExcludedPerson[]): readonly PersonId[] {
   const excluded = step.excluded.filter(({ because }) => !NOT_OWN_WORK.includes(because));
-  const editors = currentApprovers(step).filter(({ isEditor }) => isEditor);
+  const stillAsked = currentApprovers(step).filter(
+    ({ id, isEditor }) => isEditor || authors.some((author) => author.id === id),
+  );
   const isOwnApprover = (person: PersonId): boolean =>
     !step.approvers.some(({ id, isInstead }) => id === person && isInstead);
-  return [...excluded, ...editors].map(({ id }) => id).filter(isOwnApprover);
+  return [...excluded, ...stillAsked].map(({ id }) => id).filter(isOwnApprover);
 }
 
 /** Without it, a second request about the same subject looks like a duplicate of the first. */

@@ -8,6 +8,7 @@ import { peopleInApproval } from '../../../../src/approvals/core/steps/person-re
 import { askNow } from '../../../../src/approvals/core/steps/round';
 import { staffingOf } from '../../../../src/approvals/core/steps/staffing';
 import { currentApprovers, LOOKUP_DUE } from '../../../../src/approvals/core/steps/steps';
+import { hasTooFewWithout } from '../../../../src/approvals/core/turns/editor-seats';
 import { type AccountId, toAccountId, toDefinitionId } from '../../../../src/base/shared/brand';
 import { NEVER } from '../../../../src/base/time/instant';
 import { ADA, ALL, ANY, BEN, CLEO, decision, RITA, userStep, vote } from '../../../support/builders';
@@ -66,18 +67,25 @@ const QUORUMS: Record<Exclude<Quorum['type'], 'named'>, Quorum> = {
 };
 
 describe.each(Object.entries(QUORUMS))('with the quorum %s, the people of “instead”', (_type, quorum) => {
-  it.each<[string, readonly AccountId[], Site, Partial<NewApproval>]>([
-    ['has requested', [RITA], {}, {}],
-    ['is the assignee', [BEN], { assignee: BEN }, {}],
-    ['is the author', [BEN], {}, BENS_ITEM],
-    ['is deactivated', [BEN], { gone: [BEN] }, {}],
-    ['is missing', [], {}, {}],
-  ])('decide alone if the only approver %s', (_case, own, site, request) => {
-    const replay = play(budget(own, { quorum }), [lookup(own, site), decision(BEN), decision(CFO)], request);
+  it.each<[string, readonly AccountId[], Site]>([
+    ['has requested', [RITA], {}],
+    ['is the assignee', [BEN], { assignee: BEN }],
+    ['is deactivated', [BEN], { gone: [BEN] }],
+    ['is missing', [], {}],
+  ])('decide alone if the only approver %s', (_case, own, site) => {
+    const replay = play(budget(own, { quorum }), [lookup(own, site), decision(BEN), decision(CFO)]);
 
     expect(replay.answers[1]).not.toBe('accepted');
     expect(replay.next).toMatchObject({ status: 'approved' });
     expect(currentApprovers(replay.next.steps[0])).toMatchObject([{ id: CFO, isInstead: true }]);
+  });
+
+  it('must approve if the only approver is the author, who is still asked where he has a veto', () => {
+    const replay = play(budget([BEN], { quorum }), [lookup([BEN]), decision(BEN)], BENS_ITEM);
+
+    expect(askedIn(replay)).toEqual(quorum === ALL ? [BEN, CFO] : [CFO]);
+    expect(replay.next.status).toBe('pending');
+    expect(replayed(replay, [decision(CFO)]).next.status).toBe('approved');
   });
 
   it('are neither looked up nor asked while an approver is left', () => {
@@ -205,6 +213,15 @@ describe('the people of “instead”', () => {
     expect(replay.next.steps[0]).toMatchObject({ status: 'open', staffedAt: LOOKUP_DUE });
     expect(replay.next.steps[0]).not.toHaveProperty('deadlock');
     expect(askedIn(replayed(replay, [lookup([BEN])]))).toEqual([CFO]);
+  });
+
+  it('count as approvers who are left after an edit', () => {
+    const isTooFew = (instead: StepDefinition['instead'], editors: readonly AccountId[]) =>
+      hasTooFewWithout(startedApproval([budget([BEN], { instead })]).next, editors);
+
+    expect(isTooFew({ type: 'user', people: [CFO] }, [BEN])).toBe(false);
+    expect(isTooFew({ type: 'group', groups: [{ id: 'finance', name: 'finance' }] }, [BEN])).toBe(false);
+    expect(isTooFew({ type: 'user', people: [CFO] }, [BEN, CFO])).toBe(true);
   });
 });
 
