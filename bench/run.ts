@@ -35,6 +35,7 @@ import { countOutage } from './site/outage';
 import { countSite } from './site/report';
 import { countSpace } from './space';
 import { countAssignedWork, countExport, countSpaceFilter } from './stock';
+import { compareTableRows } from './table-rows';
 import { countTeamLoad } from './team-load';
 import { countThousand } from './thousand';
 import { countTraces } from './trace';
@@ -70,6 +71,7 @@ const named: Record<string, readonly (() => readonly Section[] | Promise<readonl
   share: [countBulkLabel],
   clicks: [countClicks, raceDecide],
   crowd: [countHundred, countThousand],
+  rows: [compareTableRows],
   readers: [countReaders],
   morning: [countMorning],
   idle: [countIdle],

@@ -5,11 +5,12 @@ import { createSandbox, type Sandbox, type SandboxOptions } from '../../../sandb
 import { inChunks } from '../../../src/base/shared/parallel';
 import { inConfluenceSpace, inJiraSpace } from '../../support/space-admins';
 import { accepted, PEOPLE, type Place, type Story, step, storyOf } from '../../support/story';
-import { itemAt, JIRA_SPACES, pageAt, STAFF, staffFrom, times, WIDE_WORLD, WIKI_SPACES } from './world';
+import { itemAt, JIRA_SPACES, pageAt, STAFF, staffFrom, times, UNIT, UNITS, WIDE_WORLD, WIKI_SPACES } from './world';
 
 /**
  * A site as wide as a large company's, whose calls take as long as real ones. Ada is its Jira admin.
  * - The site owns 75 definitions. Each but the first names one space, and 30 test an option field, the last with a typo.
+ *   Another has a table of 200 rows.
  * - Spaces own another 75.
  * - The last 60 Jira spaces are routed, each to its own pool, and each has an open offer. Ben leads all pools.
  * - Ada has asked Ben and a colleague to approve 100 work items and 200 pages. Every twelfth of these is restricted.
@@ -68,12 +69,19 @@ async function inTurn<T, R>({ sandbox }: Story, items: readonly T[], work: (item
 
 const asking = (...people: readonly string[]) => ({ asks: { type: 'user', people } });
 
+const OWNERS_BY_UNIT = {
+  type: 'table',
+  fact: `field:${UNIT.id}`,
+  rows: UNITS.map(({ name }, nth) => ({ values: [name], ...asking(STAFF[200 + nth]) })),
+  otherwise: asking(STAFF[49]).asks,
+};
+
 async function defineForSite(story: Story): Promise<readonly string[]> {
   const everywhere = await story.define('Sign-off', [step([], asking(PEOPLE.ben.accountId, STAFF[0]))]);
   const inJira = await inTurn(story, JIRA_SPACES.slice(0, 50), ({ key }, nth) => {
     const when = { op: 'is', fact: DEPARTMENT, values: [nth === 29 ? 'Enginering' : 'Engineering'] };
     const steps = [
-      step([], asking(STAFF[nth])),
+      step([], nth === 49 ? { asks: OWNERS_BY_UNIT } : asking(STAFF[nth])),
       step([], { name: 'Finance', ...asking(STAFF[nth + 1]), ...(nth < 30 && { when }) }),
     ];
     const startWhen = { op: 'is', fact: 'label', values: ['review'] };

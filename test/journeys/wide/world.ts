@@ -58,6 +58,13 @@ export const PAGES = times(300, (nth) => ({
 export const itemAt = (nth: number): Place => ({ kind: 'work-item', id: WORK_ITEMS[nth].id });
 export const pageAt = (nth: number): Place => ({ kind: 'page', id: PAGES[nth].id });
 
+export const UNIT = {
+  id: 'customfield_10400',
+  name: 'Business unit',
+  schema: { type: 'option', custom: 'com.atlassian.jira.plugin.system.customfieldtypes:select', customId: 10_400 },
+};
+export const UNITS = times(200, (nth) => ({ id: `${30_000 + nth}`, name: `Business unit ${nth + 1}` }));
+
 const SHOWING_EMAIL = staffFrom(500, 60);
 
 const withStaff = withColleagues(
@@ -70,6 +77,8 @@ export const WIDE_WORLD: World = {
   ...withStaff,
   // Most profiles hide their address, which makes a search by address slow.
   people: withStaff.people.map((each) => ({ ...each, showsEmail: SHOWING_EMAIL.includes(each.accountId) })),
+  fields: [UNIT],
+  fieldValues: { [UNIT.id]: UNITS },
   groups: [...withStaff.groups, ...GROUPS],
   roles: withStaff.roles.map((role) => {
     const spaces = role.name === 'Administrators' ? JIRA_SPACES : [];
