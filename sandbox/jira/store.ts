@@ -89,6 +89,11 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
     return { id: String(20_000 + documents.next('jira:work-item')), key: nextKey(project) };
   }
 
+  function seedFields({ fields = [], fieldValues = {} }: World): void {
+    listed.put('all', fields);
+    for (const [field, list] of Object.entries(fieldValues)) values.put(field, list);
+  }
+
   return {
     find,
     findProject,
@@ -191,8 +196,7 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
     rulesOf: (projectId: string, transition: string): Rule[] => rules.get(`${projectId} ${transition}`) ?? [],
     setRules: (projectId: string, transition: string, given: Rule[]) => rules.put(`${projectId} ${transition}`, given),
     seed(world: World): void {
-      listed.put('all', world.fields ?? []);
-      for (const [field, list] of Object.entries(world.fieldValues ?? {})) values.put(field, list);
+      seedFields(world);
       for (const project of world.projects)
         projects.put(project.id, { ...project, lastNumber: lastNumber(world, project.id) });
       for (const role of world.roles) roles.put(String(role.id), role);

@@ -5,6 +5,7 @@ import { planApprovals } from './approvals';
 import { planLena } from './lena';
 import { DAY, workingHoursBefore } from './office-time';
 import { planOpenings } from './openings';
+import { planPurchases } from './purchases';
 import { createStage, type Moment } from './stage';
 import { planTravelPolicy } from './travel-policy';
 import { planWork } from './work';
@@ -36,6 +37,7 @@ export async function playPast(sandbox: Sandbox, host: Parts['host'], today: num
     ...planLena(stage),
     planTravelPolicy(stage),
     planOpenings(stage),
+    planPurchases(stage),
     lastSweep,
   ];
 

@@ -2,11 +2,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { OPENINGS } from '../../../sandbox/past/company';
+import { FINANCE, OPENINGS } from '../../../sandbox/past/company';
 import { START } from '../../../sandbox/sandbox';
+import { AMOUNT } from '../../../sandbox/world/definitions';
+import { CATEGORY, DEPARTMENT } from '../../../sandbox/world/purchases';
 import { companyWorld } from '../../../sandbox/world/service-desk';
 import { accountId } from '../../../sandbox/world/world';
-import type { UserApi } from '../../../src/app/contract';
+import type { DryRunView, UserApi } from '../../../src/app/contract';
 import { initialDraft } from '../../../static/app/src/dialog/request/draft';
 import { accepted, openStory, type Story } from '../../support/story';
 
@@ -98,6 +100,23 @@ it('has Sam and Yuki on call, as the other chapters expect', async () => {
 
   expect(await offeredTo('SHOP', 'Bug')).toMatchObject({ offeredTo: accountId('sam') });
   expect(await offeredTo('HELP', 'Task')).toMatchObject({ offeredTo: accountId('yuki') });
+});
+
+it('has a purchase matrix, under which the CFO decides about a budget owner’s own software', async () => {
+  const fields = {
+    [AMOUNT]: 7_000,
+    [DEPARTMENT.id]: { value: 'Sales' },
+    [CATEGORY.id]: { id: '10223', value: 'Software' },
+  };
+  const order = { project: { key: FINANCE.key }, issuetype: { name: 'Task' }, summary: 'A CRM', ...fields };
+  const { id } = await story.sandbox.jira.create(order, accountId('priya'));
+  const place = { kind: 'work-item', id } as const;
+  const definitionId = (await story.look(place)).definitions.find(({ name }) => name === 'Purchase by department')?.id;
+  const { steps } = accepted(await story.at<DryRunView>(place, 'approvals/preview', 'ben', { definitionId }));
+
+  expect(steps.flatMap(({ people }) => people.map((person) => person.id))).toEqual(
+    ['tom', 'ada', 'yuki'].map(accountId),
+  );
 });
 
 it('keeps an existing database as it is', async () => {
