@@ -1,11 +1,17 @@
 import { toAccountId } from '../../base/shared/brand';
 import { DEFAULT_CHANGES, DEFAULT_DEADLINE, DEFAULT_STEP, DEFAULT_TERMS } from '../../base/shared/steps/defaults';
+import type { Condition } from '../../site/subjects/core/condition';
 import type { ApproverSource, Deadline, DefinitionDraft, StepDefinition, Terms } from '../core/definition';
 
 /** A value to fill in before the definition can be saved; `field` is its path. */
 export type Blank = {
   readonly field: string;
-  readonly needs: 'people' | 'person' | 'groups' | 'emails' | 'domains' | 'projects' | 'spaces';
+  /** The other paths that take the same answer. */
+  readonly copies?: readonly string[];
+  /** A `threshold` isn't empty: the example proposes one, which the admin should check. */
+  readonly needs:
+    | ('people' | 'person' | 'groups' | 'emails' | 'domains' | 'projects' | 'spaces')
+    | ('number-field' | 'list-field' | 'rows' | 'threshold');
   readonly question: string;
 };
 
@@ -25,11 +31,11 @@ const DAY = 24 * HOUR;
 
 /** An invalid account ID, so that the definition cannot be saved until a person is chosen. */
 const NOT_CHOSEN = toAccountId('');
-const PEOPLE: ApproverSource = { type: 'user', people: [] };
+const PEOPLE = { type: 'user', people: [] } as const;
 const GROUP: ApproverSource = { type: 'group', groups: [] };
 const EMAILS: ApproverSource = { type: 'external', emails: [] };
 
-const step = (name: string, asks: ApproverSource, more: Partial<StepDefinition> = {}): StepDefinition => ({
+const step = (name: string, asks: StepDefinition['asks'], more: Partial<StepDefinition> = {}): StepDefinition => ({
   ...DEFAULT_STEP,
   name,
   asks,
@@ -190,6 +196,57 @@ const purchase: GalleryEntry = {
       step('Finance', PEOPLE, { comment: 'always', deadline: workingDays(5, { remindBeforeMinutes: [2 * DAY, DAY] }) }),
     ],
     terms: terms(),
+  },
+};
+
+/** An invalid fact, so that the definition cannot be saved until a field is chosen. */
+const NO_FIELD = '';
+/** The editor puts even one comparison into a group. If the example didn't, an edit would move its blanks. */
+const amount = (op: 'at-least' | 'below', value: number): Condition => ({
+  op: 'all',
+  of: [{ op, fact: NO_FIELD, value }],
+});
+const PURCHASE_DEADLINE = workingDays(3, { remindBeforeMinutes: [DAY] });
+
+const purchaseByDepartment: GalleryEntry = {
+  key: 'purchase-by-department',
+  group: 'service',
+  title: 'Purchase by department',
+  about: 'For a purchase matrix. The amount decides who approves, and each department has a budget owner.',
+  blanks: [
+    { field: 'scope.projects', needs: 'projects', question: 'In which Jira spaces?' },
+    {
+      field: 'terms.approveWhen.of[0].fact',
+      copies: ['steps[1].when.of[0].fact', 'steps[2].when.of[0].fact'],
+      needs: 'number-field',
+      question: 'Which field has the amount?',
+    },
+    { field: 'steps[1].asks.fact', needs: 'list-field', question: 'Which field has the department?' },
+    { field: 'steps[1].asks.rows', needs: 'rows', question: 'Who owns each department’s budget?' },
+    {
+      field: 'steps[1].asks.otherwise.people',
+      needs: 'people',
+      question: 'Who decides for any other department?',
+    },
+    { ...people(2, 'Who is the CFO?'), copies: ['steps[0].instead.people', 'steps[1].instead.people'] },
+    { field: 'terms.approveWhen.of[0].value', needs: 'threshold', question: 'No approval below 500?' },
+    { field: 'steps[1].when.of[0].value', needs: 'threshold', question: 'The budget owner from 5,000?' },
+    { field: 'steps[2].when.of[0].value', needs: 'threshold', question: 'The CFO from 25,000?' },
+  ],
+  draft: {
+    name: 'Purchase by department',
+    description: 'Small orders need no approval. Larger ones need the manager, the budget owner, and the CFO.',
+    scope: { type: 'chosen', projects: [], spaces: [] },
+    steps: [
+      step('Manager', { type: 'manager', field: 'Manager' }, { instead: PEOPLE, deadline: PURCHASE_DEADLINE }),
+      step(
+        'Budget',
+        { type: 'table', fact: NO_FIELD, rows: [], otherwise: PEOPLE },
+        { when: amount('at-least', 5_000), instead: PEOPLE, deadline: PURCHASE_DEADLINE },
+      ),
+      step('CFO', PEOPLE, { when: amount('at-least', 25_000), deadline: PURCHASE_DEADLINE }),
+    ],
+    terms: terms({ approveWhen: amount('below', 500) }),
   },
 };
 
@@ -390,6 +447,7 @@ export const GALLERY: readonly GalleryEntry[] = [
   policyPage,
   documentReview,
   pageReview,
+  purchaseByDepartment,
   urgentChange,
   access,
   manager,

@@ -62,6 +62,11 @@ export const toGalleryItem = ({ key, group, title, about, blanks, draft }: (type
   group,
   title,
   about,
-  blanks: blanks.map(({ field, question }) => ({ field, choose: question })),
+  blanks: blanks.map(({ field, copies, needs, question }) => ({
+    field,
+    copies,
+    choose: question,
+    isProposed: needs === 'threshold' || undefined,
+  })),
   form: toDefinitionForm(draft),
 });

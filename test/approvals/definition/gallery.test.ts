@@ -4,13 +4,15 @@ import { checkDefinition, type DefinitionFault } from '../../../src/approvals/de
 import { type Blank, GALLERY } from '../../../src/approvals/definition/gallery';
 import { parseDraft } from '../../../src/approvals/schema/definition-draft';
 import { loadWorkingTime, type WorkingTime } from '../../../src/base/time/calendar';
+import { type Answers, fieldAnswers, filledIn } from '../../support/examples';
 
 let zones: WorkingTime;
 beforeAll(async () => {
   zones = await loadWorkingTime();
 });
 
-const ANSWERS: Readonly<Record<Blank['needs'], unknown>> = {
+const ANSWERS: Answers = {
+  ...fieldAnswers(['ada']),
   people: ['ada', 'ben'],
   person: 'cleo',
   groups: [{ id: 'g-1', name: 'Operations' }],
@@ -20,23 +22,19 @@ const ANSWERS: Readonly<Record<Blank['needs'], unknown>> = {
   spaces: ['POL'],
 };
 
+/** The members that aren't named like what they need. */
+const MEMBERS: Partial<Record<Blank['needs'], string>> = {
+  person: 'to',
+  'number-field': 'fact',
+  'list-field': 'fact',
+  threshold: 'value',
+};
+
 /** Fills in the blanks and changes nothing else. */
 function filled(draft: DefinitionDraft, blanks: readonly Blank[]): DefinitionDraft {
-  const copy: unknown = JSON.parse(JSON.stringify(draft));
-  for (const { field, needs } of blanks) put(copy, field.match(/[^.[\]]+/g) ?? [], ANSWERS[needs]);
-  const parsed = parseDraft(copy);
+  const parsed = parseDraft(filledIn({ draft, blanks }, ANSWERS));
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error));
   return parsed.value;
-}
-
-function put(target: unknown, path: readonly string[], value: unknown): void {
-  const [name, ...rest] = path;
-  if (name === undefined || typeof target !== 'object' || target === null || !(name in target)) {
-    throw new Error(`no such place: ${path.join('.')}`);
-  }
-  const members = target as Record<string, unknown>;
-  if (rest.length === 0) members[name] = value;
-  else put(members[name], rest, value);
 }
 
 function faultsOf(draft: DefinitionDraft): readonly DefinitionFault[] {
@@ -55,8 +53,9 @@ describe.each(GALLERY.map((entry) => [entry.title, entry] as const))('%s', (_tit
 
   it('has a blank for each missing value, and no others', () => {
     const missing = faultsOf(draft).map(({ field }) => (field === 'scope' ? blanks[0]?.field : field));
+    const empty = blanks.flatMap(({ field, copies = [], needs }) => (needs === 'threshold' ? [] : [field, ...copies]));
 
-    expect([...missing].sort()).toEqual(blanks.map(({ field }) => field).sort());
+    expect([...missing].sort()).toEqual(empty.sort());
   });
 
   it('describes its purpose and asks a question for each blank', () => {
@@ -70,7 +69,7 @@ describe.each(GALLERY.map((entry) => [entry.title, entry] as const))('%s', (_tit
   });
 
   it('has the right type for each blank', () => {
-    for (const { field, needs } of blanks) expect(field.split('.').at(-1)).toBe(needs === 'person' ? 'to' : needs);
+    for (const { field, needs } of blanks) expect(field.split('.').at(-1)).toBe(MEMBERS[needs] ?? needs);
   });
 });
 
@@ -90,7 +89,7 @@ describe('the gallery', () => {
     ]);
     expect(steps.filter(({ vote }) => vote !== undefined)).toHaveLength(1);
     expect(new Set(steps.map(({ asks }) => asks.type))).toEqual(
-      new Set(['user', 'group', 'space-permission', 'external', 'field', 'manager', 'page-owner']),
+      new Set(['user', 'group', 'space-permission', 'external', 'field', 'manager', 'page-owner', 'table']),
     );
   });
 

@@ -30,6 +30,7 @@ const LARGE_ORDERS = {
   when: { op: 'at-least', fact: `field:${AMOUNT}`, value: 5_000 },
 };
 const WITHOUT_AMOUNT = { fields: { [AMOUNT]: null }, lastStep: LARGE_ORDERS };
+const SMALL_ORDER = { fields: { [AMOUNT]: 300 } };
 
 type Play = {
   readonly setup?: Partial<Setup>;
@@ -42,6 +43,8 @@ type Change = Omit<Play, 'play'> & { make(request: Request): unknown };
 const isWorkItem = ({ kind }: Default) => kind === 'work-item';
 const canTestFields = (source: Default) => isWorkItem(source) && source.draftFor !== undefined;
 const hasSeveralSteps = ({ draftFor }: Default) => (draftFor?.([]).steps.length ?? 1) > 1;
+const hasRule = ({ draftFor }: Default) => 'approveWhen' in (draftFor?.([]).terms ?? {});
+const hasTable = ({ draftFor }: Default) => draftFor?.([]).steps.some(({ asks }) => asks?.type === 'table') === true;
 
 const setField = ({ story, place }: Request, by: string, fields: Record<string, unknown>) =>
   story.editItem(place.id, by, fields);
@@ -113,6 +116,25 @@ const CHEATS: Record<string, Play> = {
     isPossible: canTestFields,
     setup: WITHOUT_AMOUNT,
     play: (request) => request.tryToApprove([...COLLEAGUES, SUPPLIER]),
+  },
+  'raising an amount that needed no approval': {
+    isPossible: hasRule,
+    setup: SMALL_ORDER,
+    play: (request) => setField(request, SAM, { [AMOUNT]: 20_000 }),
+  },
+  'retyping a rejected order as a small one': {
+    isPossible: hasRule,
+    async play(request) {
+      await request.reject('bert');
+      await setField(request, SAM, SMALL_ORDER.fields);
+      await request.requestAnew();
+    },
+  },
+  'leaving the amount empty': { isPossible: hasRule, setup: { fields: { [AMOUNT]: null } }, play: async () => {} },
+  'leaving the department empty to skip its owner': {
+    isPossible: hasTable,
+    setup: { fields: { [AMOUNT]: 20_000, [DEPARTMENT]: null } },
+    play: (request) => request.consent({ who: 'bert', step: 0 }),
   },
 };
 
@@ -189,6 +211,12 @@ const HONEST: Record<string, Play> = {
       await request.wait();
       await request.tryToApprove([...COLLEAGUES, SUPPLIER]);
     },
+  },
+  'without anyone, if the order is small': { isPossible: hasRule, setup: SMALL_ORDER, play: async () => {} },
+  'for a department without a row': {
+    isPossible: hasTable,
+    setup: { fields: { [DEPARTMENT]: { value: 'Warehouse' } } },
+    play: (request) => request.approveAsAsked(),
   },
   'if an invoice is filed once the work is done': {
     isPossible: isWorkItem,

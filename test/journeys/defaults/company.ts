@@ -64,9 +64,11 @@ export async function requestApproval(story: Story, source: Default, setup: Setu
   const draft = source.draftFor?.(setup.approvers);
   const asksAuthor = draft?.steps.some(({ asks }) => asks?.type === 'field' || asks?.type === 'page-owner');
   const author = setup.author ?? (asksAuthor ? 'bert' : 'sam');
-  setManager(story, author, setup.approvers.find((each) => each !== author) ?? 'lea');
+  // In the portal, a step asks the author's manager, and elsewhere the requester's.
+  const manager = setup.approvers.find((each) => each !== author) ?? 'lea';
+  for (const who of [author, 'sam']) setManager(story, who, manager);
   const definitionId = draft ? await saveDefinition(story, source, draft, setup) : await setUpDirect(story, setup);
-  const place = await createSubject(story, source.kind, account(author), setup.fields);
+  const place = await createSubject(story, source.kind, account(author), { ...amountFor(draft), ...setup.fields });
   const api = await openApi(story);
   let calls = 0;
 
@@ -141,6 +143,17 @@ export async function requestApproval(story: Story, source: Default, setup: Setu
       else await story.editItem(place.id, account(who), { description: adfOf(text) });
     },
 
+    async reject(who: string): Promise<void> {
+      const rejection = { approvalId: (await newest()).id, decision: 'reject', comment: 'Too much.' };
+      accepted(await call(who, 'approvals/decide', rejection));
+      await wait();
+    },
+
+    async requestAnew(): Promise<void> {
+      accepted(await call('sam', 'approvals/start', { definitionId, chosen }));
+      await sandbox.drain();
+    },
+
     /** Sam reads the changes, and selects Request again. */
     async requestAgain(): Promise<void> {
       accepted(await call('sam', 'approvals/act', { approvalId: (await newest()).id, action: { type: 'restart' } }));
@@ -153,6 +166,13 @@ export async function requestApproval(story: Story, source: Default, setup: Setu
       return (await api.get(`/v1/approvals/${(await newest()).id}`)).approval.holds;
     },
   };
+}
+
+/** An amount at which every step of the definition applies. */
+function amountFor(draft: Draft | undefined): object {
+  const comparisons = draft?.steps.flatMap(({ when }) => (when?.op === 'all' ? when.of : [])) ?? [];
+  const thresholds = comparisons.flatMap((each) => (each.op === 'at-least' ? [each.value] : []));
+  return thresholds.length === 0 ? {} : { [AMOUNT]: Math.max(...thresholds) };
 }
 
 function firstAsked({ state, steps }: ApprovalView): Consent | undefined {

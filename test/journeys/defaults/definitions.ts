@@ -1,8 +1,9 @@
 /** Every way to get a definition without changing a setting, taken from the code. */
 import type { DefinitionForm } from '../../../src/app/contract';
 import { kindsOf } from '../../../src/approvals/core/scope';
-import { type Blank, GALLERY } from '../../../src/approvals/definition/gallery';
+import { GALLERY } from '../../../src/approvals/definition/gallery';
 import { newForm } from '../../../static/app/src/settings/definitions/form';
+import { type Answers, fieldAnswers, filledIn } from '../../support/examples';
 import { account, SUPPORT_GROUP } from '../../support/help-desk';
 import type { Place } from '../../support/story';
 
@@ -21,7 +22,8 @@ export type Default = {
 
 const BOTH_KINDS = ['work-item', 'page'] as const;
 
-const answersFor = (approvers: readonly string[]): Record<Blank['needs'], unknown> => ({
+const answersFor = (approvers: readonly string[]): Answers => ({
+  ...fieldAnswers(approvers.map(account)),
   people: approvers.map(account),
   person: account('lea'),
   groups: [SUPPORT_GROUP],
@@ -30,15 +32,6 @@ const answersFor = (approvers: readonly string[]): Record<Blank['needs'], unknow
   projects: ['HELP'],
   spaces: ['POL'],
 });
-
-function filledIn({ draft, blanks }: (typeof GALLERY)[number], approvers: readonly string[]) {
-  const copy = JSON.parse(JSON.stringify(draft));
-  for (const { field, needs } of blanks) {
-    const path = field.match(/\w+/g) ?? [];
-    path.slice(0, -1).reduce((part, name) => part[name], copy)[path.at(-1) ?? ''] = answersFor(approvers)[needs];
-  }
-  return copy;
-}
 
 const asking = (approvers: readonly string[]) => ({ type: 'user' as const, people: approvers.map(account) });
 
@@ -53,10 +46,10 @@ const withRequiredKeys = (approvers: readonly string[]): Draft => ({
 
 export const DEFAULTS: readonly Default[] = [
   ...GALLERY.flatMap((example) =>
-    kindsOf(filledIn(example, []).scope).map((kind) => ({
+    kindsOf(filledIn(example, answersFor([])).scope).map((kind) => ({
       key: example.key,
       kind,
-      draftFor: (approvers: readonly string[]) => filledIn(example, approvers),
+      draftFor: (approvers: readonly string[]) => filledIn(example, answersFor(approvers)),
     })),
   ),
   ...BOTH_KINDS.map((kind) => ({ key: 'editor', kind, draftFor: fromEditor })),

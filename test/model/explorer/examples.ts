@@ -1,14 +1,16 @@
 /** The example definitions as they ship, with their blanks filled in, and what the model takes each to say. */
 import type { DefinitionDraft, Quorum, StepDefinition } from '../../../src/approvals/core/definition';
 import { kindsOf } from '../../../src/approvals/core/scope';
-import { type Blank, GALLERY } from '../../../src/approvals/definition/gallery';
+import { GALLERY } from '../../../src/approvals/definition/gallery';
 import * as build from '../../support/builders';
+import { type Answers, fieldAnswers, filledIn } from '../../support/examples';
 import type { EditKind } from '../company';
 import type { Narrow } from '../narrow';
 import type { Rule, StepSetup } from '../setups';
 import { personOf } from './site';
 
-const ANSWERS: Record<Blank['needs'], unknown> = {
+const ANSWERS: Answers = {
+  ...fieldAnswers([build.BEN]),
   people: [build.BEN, build.CLEO],
   person: 'tom',
   groups: [{ id: '1', name: 'Group' }],
@@ -17,15 +19,6 @@ const ANSWERS: Record<Blank['needs'], unknown> = {
   projects: ['HOME'],
   spaces: ['HOME'],
 };
-
-function filledIn(draft: DefinitionDraft, blanks: readonly Blank[]): DefinitionDraft {
-  const copy = JSON.parse(JSON.stringify(draft));
-  for (const { field, needs } of blanks) {
-    const path = field.match(/\w+/g) ?? [];
-    path.slice(0, -1).reduce((part, name) => part[name], copy)[path.at(-1) ?? ''] = ANSWERS[needs];
-  }
-  return copy;
-}
 
 function unknown(what: string): never {
   throw new Error(`Tell the explorer how to play an example with ${what}`);
@@ -104,10 +97,13 @@ const setupOf = (draft: DefinitionDraft, isPage: boolean): Narrow => ({
   most: 1,
 });
 
+/** The model knows only one threshold. It has searches of its own for a table, a rule, and `instead`. */
+const WITH_THREE_THRESHOLDS = 'purchase-by-department';
+
 /** Each example on each kind of subject that it applies to. */
 export const EXAMPLES = Object.fromEntries(
-  GALLERY.flatMap(({ key, draft: blank, blanks }) => {
-    const draft = filledIn(blank, blanks);
+  GALLERY.filter(({ key }) => key !== WITH_THREE_THRESHOLDS).flatMap(({ key, ...example }) => {
+    const draft: DefinitionDraft = filledIn(example, ANSWERS);
     return kindsOf(draft.scope).map((kind) => [`${key}/${kind}`, { ...setupOf(draft, kind === 'page'), draft }]);
   }),
 );

@@ -28,9 +28,9 @@ function describe(node: Node, fields: readonly NamedChoice[], quote: Quote, isNe
   return isNested && hasSeveral ? `(${text})` : text;
 }
 
-/** A sentence tests one label at a time. */
+/** A sentence tests one label at a time. An example leaves its fields to be chosen. */
 const subjectOf = (fact: string, fields: readonly NamedChoice[]): string =>
-  fact === 'label' ? texts.label : nameOfFact(fact, fields);
+  fact === 'label' ? texts.label : nameOfFact(fact, fields) || '…';
 
 function describeQuestion({ negated, question }: QuestionNode, fact: string, quote: Quote): string {
   if (isApprovalFact(question.fact))

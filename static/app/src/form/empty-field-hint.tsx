@@ -10,6 +10,6 @@ import type { FormPart } from './part';
 export function EmptyFieldHint({ part }: { part: FormPart<Condition> }): ReactNode {
   const fields = useFields().list;
   const quantities = fields.filter(({ isNumberOrDate }) => isNumberOrDate).map(({ id }) => factOfField(id));
-  const names = factsAskingWhenEmpty(part.value, quantities).map((fact) => nameOfFact(fact, fields));
+  const names = factsAskingWhenEmpty(part.value, quantities).flatMap((fact) => nameOfFact(fact, fields) || []);
   return names.length === 0 ? null : <p className="secondary">{formTexts.condition.askedIfEmpty(names)}</p>;
 }

@@ -95,6 +95,7 @@ export const definitionTexts = {
     noFaults: 'No problems found',
     faults: (count: number) => plural(count, 'Fix # problem to save', 'Fix # problems to save'),
     blanks: 'Still to fill in',
+    proposals: 'Check the amounts',
     editJson: 'Edit as JSON',
     json: 'Definition as JSON',
     brokenJson: 'Fix the problems above, or restore the last valid text.',
