@@ -619,6 +619,10 @@ modules:
           type: boolean
           nullable: false
           description: Whether the content has changed since it was decided on.
+        byRule:
+          type: boolean
+          nullable: false
+          description: Whether the definition's rule approved it, so that no one decided.
       outputContext:
         entityName: approval
         outputType: OBJECT
@@ -697,6 +701,10 @@ modules:
           type: boolean
           nullable: false
           description: Whether the content has changed since it was decided on.
+        byRule:
+          type: boolean
+          nullable: false
+          description: Whether the definition's rule approved it, so that no one decided.
       outputContext:
         entityName: approval
         outputType: OBJECT
@@ -754,6 +762,10 @@ modules:
           type: boolean
           nullable: false
           description: Whether the content has changed since it was decided on.
+        byRule:
+          type: boolean
+          nullable: false
+          description: Whether the definition's rule approved it, so that no one decided.
       outputContext:
         entityName: approval
         outputType: OBJECT

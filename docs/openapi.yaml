@@ -989,6 +989,9 @@ components:
         changed:
           type: boolean
           description: The content changed after a decision was made, even if that outdates nothing.
+        byRule:
+          type: boolean
+          description: Approved by the definition’s rule. No one decided, and no step has passed.
         waitingFor:
           type: array
           items: { type: string }
@@ -1003,7 +1006,7 @@ components:
                 type: string
                 enum: [ waiting, resolving, open, returned, approved, rejected, skipped, left-out, expired ]
                 description: "`resolving`: its approvers are being looked up. `returned`: changes requested. `left-out`: its condition
-                  did not apply."
+                  did not apply, or the value that its table’s row was asked for is gone."
               dueAt: { type: string, format: date-time }
               deadlock: { description: Why an open step is stuck., type: string }
               vacated:
@@ -1072,6 +1075,7 @@ components:
           verdict,
           outdated,
           changed,
+          byRule,
           waitingFor,
           steps
         ]
@@ -1378,6 +1382,10 @@ components:
               required: [ state, holds ]
             outdated: { description: As in the API., type: boolean }
             changed: { description: As in the API., type: boolean }
+            byRule:
+              description: Set if the definition’s rule gave the approval.
+              type: boolean
+              const: true
             correlation: { description: Finds the event in the trace., type: string }
             by: { description: Who acted., type: string }
             from: { description: Who had the work item or its offer., type: string }

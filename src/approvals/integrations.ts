@@ -106,7 +106,8 @@ export function createIntegrations(services: ApprovalServices) {
       readWorkItem: (key, edits) => subjects.read({ kind: 'work-item', id: key, edits }),
       loadApprovals,
       refreshApprovals,
-      loadDefinitionName: async (id) => (await definitions.load(id))?.name,
+      loadDefinition: (id) => definitions.load(id),
+      markMissing: services.markMissing,
     }),
   };
 }

@@ -43,6 +43,8 @@ export type DryRun = {
   readonly refused?: StartRefusal | 'out-of-scope';
   /** Whether the definition has a start condition, and whether the subject meets it. */
   readonly automatic: { readonly defined: boolean; readonly applies: boolean };
+  /** Set if the definition has a rule. If that `applies`, there are no `steps`. `text` can contain a `personToken`. */
+  readonly rule?: { readonly applies: boolean; readonly text: string };
   readonly steps: readonly DryRunStep[];
   /** Says that a channel will hear of the outcome. */
   readonly newsNote?: string;

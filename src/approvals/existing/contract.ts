@@ -1,7 +1,12 @@
 export type ExistingPage = { id: string; title: string; url: string; owner?: string };
 
 /** What a start would do on these pages: whom it asks first, and why it can't be approved, with a remedy. */
-export type ExistingForecast = { ids: readonly string[]; approvers: readonly string[]; problem?: string };
+export type ExistingForecast = {
+  ids: readonly string[];
+  approvers: readonly string[];
+  problem?: string;
+  isByRule?: true;
+};
 
 /** A part of the list can be empty although more follow. Each page is in one forecast. */
 export type ExistingPreview = {

@@ -12,7 +12,7 @@ import { start } from '../core/commands/start';
 import { neededStaffing } from '../core/cover/instead';
 import type { Definition } from '../core/definition';
 import type { Approval, ExcludedPerson, Step } from '../core/model';
-import { problemOf } from '../process/dry-run';
+import { problemOf, testRule } from '../process/dry-run';
 import type { ApprovalServices } from '../services';
 import { dryRunProblemText } from '../views/dry-run-view';
 import type { ExistingForecast } from './contract';
@@ -28,7 +28,7 @@ const MAX_CONCURRENT = 8;
 
 /** Starts each page's approval without storing it, and looks up its approvers as a real start does. */
 export async function forecastStarts(
-  { clock, profiles, approverLookup }: ApprovalServices,
+  { clock, profiles, approverLookup, loadApprovals }: ApprovalServices,
   definition: Definition,
   requester: AccountId,
   pages: readonly FoundPage[],
@@ -56,6 +56,7 @@ export async function forecastStarts(
     const begun = start(definition, request, clock.now());
     if (!begun.ok) return { approvers: [], problem: NO_STEP };
     const approval = begun.value.next;
+    if ((await testRule(loadApprovals, approval, state.facts)) === 'applies') return { approvers: [], isByRule: true };
     const applyingSteps = approval.steps.filter(({ status }) => status !== 'left-out');
     const forecasts = await inParallel(1, applyingSteps, (step) => forecastStep(approval, step, state));
     // The preview names only the people who are asked at once, but reports a problem in any step.

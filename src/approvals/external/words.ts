@@ -3,7 +3,7 @@ import type { ApprovalRefusal } from '../core/command';
 import { MAX_QUESTION_CHARS } from '../core/commands/questions';
 import type { Approval, ApprovalOutcome, DecisionKind } from '../core/model';
 import { voidReasonOf } from '../core/verdict/verdict';
-import { VOID_TEXT } from '../notify/words/status';
+import { BY_RULE, VOID_TEXT } from '../notify/words/status';
 import type { LinkState } from './link-state';
 
 /** A page without a form: what happened, and what to do next. */
@@ -90,13 +90,14 @@ export const OUTCOME: Record<ApprovalOutcome, ExternalNotice> = {
   cancelled: closedNotice(410, 'was cancelled'),
 };
 
-/** Replaces "It was approved" after a vote, and while the approval doesn't count. */
+/** Replaces "It was approved" after a vote or a rule, and while the approval doesn't count. */
 export function qualifiedOutcomeOf(approval: Approval): ExternalNotice | undefined {
   const reason = voidReasonOf(approval);
-  if (reason === undefined && !isPassedByVote(approval)) return undefined;
+  if (reason === undefined && !isPassedByVote(approval) && !approval.byRule) return undefined;
+  const passed = approval.byRule ? `${BY_RULE}.` : 'The vote is closed.';
   return {
     ...OUTCOME.approved,
-    sentences: [`${reason ? VOID_TEXT[reason] : 'The vote is closed.'} No action needed.`],
+    sentences: [`${reason ? VOID_TEXT[reason] : passed} No action needed.`],
   };
 }
 

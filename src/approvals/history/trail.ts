@@ -48,11 +48,14 @@ function whyNotAsked(approval: Approval, step: Step, person: PersonId): string |
   if (isForOthers && approval.steps.some((otherStep) => hasOpened(otherStep) && readersOf(otherStep).has(person)))
     return undefined;
   if (step.row?.isRetired) return 'The step was skipped, because the value that it was asked for was removed.';
-  if (step.status === 'left-out') return 'The step was skipped, because its condition didn’t apply.';
-  if (!hasOpened(step)) {
-    return approval.status === 'pending' ? 'The step hasn’t started yet.' : 'The approval ended before this step.';
-  }
+  if (!hasOpened(step)) return whyNotOpened(approval, step);
   return readersOf(step).has(person) ? undefined : whyNotAmongApprovers(step, person);
+}
+
+function whyNotOpened({ byRule, status }: Approval, step: Step): string {
+  if (byRule) return 'It was approved by rule, so this step asked no one.';
+  if (step.status === 'left-out') return 'The step was skipped, because its condition didn’t apply.';
+  return status === 'pending' ? 'The step hasn’t started yet.' : 'The approval ended before this step.';
 }
 
 const hasOpened = (step: Step): boolean => 'openedAt' in step && step.openedAt !== undefined;

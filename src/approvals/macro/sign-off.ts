@@ -2,6 +2,7 @@ import type { AccountId, Instant } from '../../base/shared/brand';
 import { listParts } from '../../base/shared/format';
 import { peopleText } from '../../base/shared/text/with-people';
 import { clockTime } from '../../base/time/instant';
+import { withoutNames } from '../../site/subjects/core/person-token';
 import { isPassedByVote } from '../core/approval';
 import { decidersOf, hasEarlierDecisions, isClosingText } from '../core/content/approved-text';
 import { changesUrl, closingVersionOf, versionUrl, versionWith } from '../core/content/page-versions';
@@ -10,7 +11,8 @@ import { seatOf } from '../core/steps/seat';
 import { type WaitState, waitStateOf } from '../core/turns/wait-state';
 import { answerNotes } from '../notify/words/answer-notes';
 import { missingText } from '../notify/words/conditions';
-import { changedSinceLabelOf, passedLabelOf } from '../notify/words/status';
+import { byRuleText } from '../notify/words/rule';
+import { BY_RULE, changedSinceLabelOf, passedLabelOf } from '../notify/words/status';
 import { HOLD_UP_LABELS, namedCauseOf } from '../notify/words/wait-state';
 import { withoutTimes } from '../views/card-view';
 import type { AllowedActionsView } from '../views/contract';
@@ -211,7 +213,7 @@ function approvedVerdict({ approval, version }: PageComparison<ClosedApproval>, 
   const { validUntil, settled, finalAt } = approval;
   const approvedVersion = closingVersionOf(approval) ?? version;
   const notes = version === approvedVersion ? [] : [[`You’re reading version ${version}, which has the same text.`]];
-  if (settled) return { tone: 'good', headline: passedHeadline(approval, 'is', version), validUntil, notes };
+  if (settled) return { tone: 'good', headline: finalHeadline(approval, version, context), validUntil, notes };
   // The sweep takes a few minutes to make it final.
   if (context.at >= finalAt) return { tone: 'waiting', headline: `${passedLabelOf(approval)}, not final yet`, notes };
   return {
@@ -221,9 +223,16 @@ function approvedVerdict({ approval, version }: PageComparison<ClosedApproval>, 
   };
 }
 
+/** An export has no `viewer`, and can be passed on to anyone. */
+function finalHeadline(approval: Approval, version: number, { hidesPeople, viewer }: SignOffContext): string {
+  if (!approval.byRule) return passedHeadline(approval, 'is', version);
+  return hidesPeople || viewer === undefined ? BY_RULE : withoutNames(byRuleText(approval));
+}
+
 /** `shownVersion` has the approved text, and stands in for an approved version whose number is unknown. */
 export function passedHeadline(approval: Approval, verb: 'is' | 'was', shownVersion: number): string {
   const version = closingVersionOf(approval) ?? shownVersion;
+  if (approval.byRule) return `Version ${version} ${verb} approved by rule`;
   return isPassedByVote(approval) ? `Vote closed on version ${version}` : `Version ${version} ${verb} approved`;
 }
 
@@ -241,6 +250,7 @@ export function approvedBy(approval: ClosedApproval, { hidesPeople }: SignOffCon
   const people = decidersOf(approval, ['approve']).map((person) => ({ person }));
   const when = [{ day: approval.closedAt }, '.'];
   if (isPassedByVote(approval)) return [`The vote on ${closingName(approval)} closed on `, ...when];
+  if (approval.byRule) return [`${closingName(approval, 'sentence-start')} was approved by rule on `, ...when];
   if (hidesPeople || people.length === 0 || people.length > MAX_NAMES)
     return [`${closingName(approval, 'sentence-start')} was approved on `, ...when];
   return [...listParts(people), ` approved ${closingName(approval)} on `, ...when];

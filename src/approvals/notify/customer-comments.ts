@@ -21,7 +21,7 @@ import {
   eventSequence,
 } from './keys';
 import { type ApprovalMessage, type MessageSource, say } from './messages/message';
-import { decisiveIn } from './messages/outcome';
+import { decisiveIn, RULE_AS_DECIDER } from './messages/outcome';
 import { outcomeWordOf } from './words/status';
 
 /**
@@ -98,6 +98,7 @@ const CUSTOMER_COMMENTS = {
     isObsolete: ({ status, outdatedAt }) => status === 'approved' && outdatedAt !== undefined,
     content(source) {
       const { approval } = source;
+      if (approval.byRule) return say(source, 'customer-outcome', { outcome: 'approved', deciders: RULE_AS_DECIDER });
       const people = [...new Set(decisiveIn(approval).map(({ decider }) => decider))];
       const deciders = isPassedByVote(approval) ? [] : people.map((person) => nameInPublic(approval, person));
       return say(source, 'customer-outcome', { outcome: outcomeWordOf(approval), deciders });

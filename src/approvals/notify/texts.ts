@@ -25,7 +25,7 @@ import { realRequestersOf } from '../core/turns/passive-editors';
 import type { Definitions } from '../definition/definitions';
 import { findArchivedDefinitions } from './archived';
 import { customerCommentOf, renderCustomerComment } from './customer-comments';
-import { approvalView, isShutOut, redactIfOutside } from './hidden';
+import { approvalView, isShutOut, redactIfOutside, withoutRuleCondition } from './hidden';
 import { actionIndex, eventSequence, isNews } from './keys';
 import { channelMessage } from './messages/channel';
 import { type PersonalLink, renderColleagueMail, renderExternalMail, withLabeledFacts } from './messages/email';
@@ -183,7 +183,9 @@ async function renderEmail(rendering: Rendering, context: RenderContext): Return
 
 /** On a site without an email service, a comment on the page that mentions the reader replaces the email. */
 function renderPageMention(approval: Approval, context: RenderContext): string {
-  const message = messageOf({ approval: viewFor(approval, context.row), row: context.row, isEmail: true });
+  // Guests and anonymous readers can read the comment too.
+  const view = viewFor({ ...approval, terms: withoutRuleCondition(approval) }, context.row);
+  const message = messageOf({ approval: view, row: context.row, isEmail: true });
   const callToAction = message.offers?.decide === undefined ? '' : ' Decide under Approvals, below the title.';
   const name = isDirect(approval.definition) ? '' : `${approval.definition.name}: `;
   if (context.row.isRewordOwed && hasMentionEnded(approval, context.row))

@@ -33,6 +33,7 @@ export function approvalPublication(
     state: status,
     ...scriptVerdict,
     changed: hasChangedSinceDecision(stored.state),
+    byRule: stored.state.byRule,
     definition: { id: definition.id, name: definition.name, version: definition.version },
   };
   const events = relayed.flatMap((entry) => {

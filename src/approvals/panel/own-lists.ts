@@ -117,6 +117,7 @@ export function progressOf(approval: Approval): ListedApproval['progress'] {
   const common = {
     state: approval.status,
     isPassedByVote: isPassedByVote(approval) || undefined,
+    isByRule: approval.byRule,
     outdated: approval.outdatedAt !== undefined,
     hasChanged: hasChangedSinceDecision(approval) || undefined,
     overdueSince: overdueSince(approval),

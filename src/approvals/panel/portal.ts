@@ -173,6 +173,7 @@ async function buildEntry(
       name,
       state,
       isPassedByVote: isPassedByVote(approval) || undefined,
+      isByRule: approval.byRule,
       isStuck: awaitsServiceTeam({ approval, state }) || undefined,
     };
   const text = (await remarks.loadComments(open.id)).get(ask.sequence) ?? '';

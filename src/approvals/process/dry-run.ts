@@ -6,7 +6,7 @@ import type { SubjectAccess } from '../../site/subjects/access/access';
 import { CACHED_ONLY } from '../../site/subjects/access/people-lists';
 import { fingerprintOf } from '../../site/subjects/content/fingerprint';
 import { holds } from '../../site/subjects/core/condition';
-import type { Subject, SubjectState } from '../../site/subjects/core/model';
+import type { Subject, SubjectFacts, SubjectState } from '../../site/subjects/core/model';
 import type { MarkMissing } from '../../site/subjects/fields/missing-fields';
 import type { Staffing } from '../core/command';
 import { start } from '../core/commands/start';
@@ -15,12 +15,15 @@ import { withoutSparedPeople } from '../core/cover/spared-people';
 import type { Definition } from '../core/definition';
 import type { DryRun, DryRunProblem, DryRunStep } from '../core/dry-run';
 import type { Approval, Step } from '../core/model';
+import { meetsRule } from '../core/rule/evidence';
+import { ruleObstacleFor } from '../core/rule/obstacles';
 import { inScope } from '../core/scope';
 import type { RequesterChoices } from '../core/steps/chosen';
 import { quorumResultOf, seatsOnOpening } from '../core/steps/quorum';
 import { awayUntil } from '../core/steps/stand-in';
 import { groupsOf, toOpenStep } from '../core/steps/steps';
 import type { Confinement } from '../definition/space/confinement';
+import { type RuleResult, rulePreviewText } from '../notify/words/rule';
 import { stepConditionText } from '../notify/words/step-condition';
 import { stepRowText } from '../notify/words/step-row';
 import type { ApproverLookup } from './approver-lookup';
@@ -35,7 +38,9 @@ export function createDryRun({
   access,
   confinement,
   markMissing,
+  loadApprovals,
 }: {
+  loadApprovals: LoadApprovals;
   markMissing: MarkMissing;
   clock: Clock;
   approverLookup: ApproverLookup;
@@ -69,13 +74,19 @@ export function createDryRun({
     if (!begun.ok) return { refused: begun.error, automatic, steps: [] };
 
     const approval = begun.value.next;
+    const result = await testRule(loadApprovals, approval, facts);
+    const { approveWhen } = definition.terms;
+    const rule = approveWhen && { applies: result === 'applies', text: rulePreviewText(approveWhen, result, state) };
+    const newsNote = newsNoteOf(definition);
+    if (rule?.applies) return { automatic, rule, steps: [], newsNote };
+
     const groups = groupsOf(approval.steps);
     // Steps that run in parallel share a group. Groups are numbered from 1.
     const groupNumberOf = (index: number): number => groups.findIndex((group) => group.includes(index)) + 1;
     const steps = await inParallel(MAX_CONCURRENT, [...approval.steps.keys()], (index) =>
       simulateStep(approval, index, state, groupNumberOf(index), listAgeMs),
     );
-    return { automatic, steps: steps.flatMap((step) => step ?? []), newsNote: newsNoteOf(definition) };
+    return { automatic, rule, steps: steps.flatMap((step) => step ?? []), newsNote };
   };
 
   async function simulateStep(
@@ -128,6 +139,19 @@ export function createDryRun({
     );
     return found.flat();
   }
+}
+
+type LoadApprovals = (subject: Subject) => Promise<readonly { readonly state: Approval }[]>;
+
+/** What the rule would do with an approval that has yet to start. Reads the store only if the subject meets the rule. */
+export async function testRule(
+  loadApprovals: LoadApprovals,
+  trial: Approval,
+  facts: SubjectFacts,
+): Promise<RuleResult> {
+  if (!meetsRule(trial.terms, facts)) return 'not-met';
+  const onSubject = (await loadApprovals(trial.subject)).map(({ state }) => state);
+  return ruleObstacleFor(trial, onSubject) ?? 'applies';
 }
 
 export type DryRunner = ReturnType<typeof createDryRun>;

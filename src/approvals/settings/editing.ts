@@ -192,7 +192,8 @@ export function createEditing(deps: EditingDeps) {
     const owner = await resolveOwner(target, author);
     const reviewed = await resolveAndReview(draft.value, target);
     await confirmMatches(reviewed.draft, target, state.value);
-    const unsaved = { ...reviewed.draft, ...UNSAVED, owner, space };
+    // With its own ID, a saved definition finds its earlier requests, which can keep its rule off.
+    const unsaved = { ...reviewed.draft, ...UNSAVED, id: target.stored?.id ?? UNSAVED.id, owner, space };
     const { subject } = state.value;
     const tryingWrites = tryWrites(deps, unsaved.terms, state.value);
     const run = await alongside(dryRun(unsaved, state.value, author.accountId, {}, SKIP_CACHE), tryingWrites);

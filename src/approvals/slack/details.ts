@@ -30,6 +30,7 @@ import { fieldBlocks, namedInFields } from '../notify/slack/fields';
 import type { ViewForSlack } from '../notify/slack/view';
 import { colleaguesAddresses } from '../notify/words/addresses';
 import { noteLabel } from '../notify/words/changed';
+import { byRuleText } from '../notify/words/rule';
 import { withVersion } from '../notify/words/sections';
 import { changedSinceLabelOf, outcomeLabelOf, VOID_LABEL } from '../notify/words/status';
 import { HOLD_UP_LABELS } from '../notify/words/wait-state';
@@ -63,7 +64,11 @@ export function peopleInTimeline(approval: Approval): readonly PersonId[] {
     ]),
     ...excluded.map(({ id }) => id),
   ]);
-  const quoted = [...namedInFields(approval), ...(changed?.changes ?? []).map(changeText).flatMap(peopleIn)];
+  const quoted = [
+    ...namedInFields(approval),
+    ...peopleIn(byRuleText(approval)),
+    ...(changed?.changes ?? []).map(changeText).flatMap(peopleIn),
+  ];
   return [...new Set([requester, ...named, ...quoted])].slice(0, MAX_PEOPLE_NAMED);
 }
 
@@ -96,17 +101,14 @@ export function renderDetails(
     ...fieldBlocks(approval, timeline.people, change && currentFields(approval)),
     ...(change === undefined ? changesOf(approval, timeline.people) : []),
   ];
+  const steps = approval.byRule
+    ? [toMrkdwn(`${byRuleText(approval)}.`, timeline.people)]
+    : timelineOf(approval, { ...timeline, addresses, due: approval.due }, MAX_BLOCKS - head.length - 1);
   return {
     type: 'modal',
     title: title('Approval'),
     close: label('Close'),
-    blocks: [
-      ...head,
-      ...timelineOf(approval, { ...timeline, addresses, due: approval.due }, MAX_BLOCKS - head.length - 1).map(
-        textBlock,
-      ),
-      { type: 'actions', elements: [openButton(subject)] },
-    ],
+    blocks: [...head, ...steps.map(textBlock), { type: 'actions', elements: [openButton(subject)] }],
   };
 }
 

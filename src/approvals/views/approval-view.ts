@@ -3,6 +3,7 @@ import { DEACTIVATED_REASON } from '../../base/shared/replacement-limits';
 import { dateFormatterFor } from '../../base/time/dates';
 import { type ReasonTexts, toNoticeView } from '../../features/history/view';
 import type { Notification } from '../../messaging/core/model';
+import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { hasChangedSinceDecision, isPassedByVote, isTrial } from '../core/approval';
 import { isQuestionDropped, type Question } from '../core/commands/questions';
 import { approvedVersionOf, changesUrl, versionWith } from '../core/content/page-versions';
@@ -28,6 +29,7 @@ import { type Remark, reasonsOf, remarksOf } from '../notify/remarks';
 import { colleaguesAddresses } from '../notify/words/addresses';
 import { missingNote } from '../notify/words/conditions';
 import { dueDateOf } from '../notify/words/due';
+import { byRuleText } from '../notify/words/rule';
 import { basisText, closingReason, shownTally } from '../notify/words/status';
 import { missingPeopleText } from '../notify/words/wait-state';
 import { toCardView, toRemarkViews } from './card-view';
@@ -84,6 +86,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     dueOn: approval.due && dateFormatterFor(approval.due.timeZone)(approval.due.at),
     state: approval.status,
     isPassedByVote: isPassedByVote(approval) || undefined,
+    byRule: approval.byRule && splitAtPeople(byRuleText(approval)),
     outdated: approval.outdatedAt !== undefined,
     hasChanged: hasChangedSinceDecision(approval) || undefined,
     setAside: approval.listing?.setAside,
@@ -102,7 +105,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     automatic: approval.automatic === true,
     startedAt: approval.startedAt,
     ...closedView(approval, context.at),
-    steps: approval.steps.map((step, index) => ({
+    steps: (approval.byRule ? [] : approval.steps).map((step, index) => ({
       ...toStepView(withShownReasons(approval, step), index, {
         ...stepContext,
         notAsked: notAskedIn(approval, index, (id) => hasAsked(context.noticeOf(index, id))),

@@ -239,6 +239,8 @@ export type ApprovalView = {
   addresses?: readonly string[];
   /** Set if votes alone passed it, so that it reads "Vote closed" instead of "Approved". */
   isPassedByVote?: boolean;
+  /** Such as "Approved by rule: Amount is below 500". No one decided, so there are no `steps` then. */
+  byRule?: TextWithPeople;
   /** The files for a viewer who has to decide, or those that an approved approval doesn't cover. */
   attachments?: ShownFiles;
   /** Names the other number fields that got their first value after the approval. Only the panel has it. */
@@ -426,6 +428,7 @@ export type ListedApproval = Pick<
   progress?: Pick<ApprovalView, 'state' | 'outdated' | 'hasChanged' | 'lapsed' | 'overdueSince'> &
     Partial<WaitView> & {
       isPassedByVote?: boolean;
+      isByRule?: boolean;
       isStuck?: true;
       waitingFor: readonly string[];
       /** When the current step opened, or when the approval closed. */
@@ -522,6 +525,7 @@ export type PortalEntry = {
   /** Set while only the service team can move the approval on. */
   isStuck?: boolean;
   isPassedByVote?: boolean;
+  isByRule?: boolean;
   /** What the reporter can reply to. */
   asks?: { id: string; type: 'question' | 'changes'; text: string };
 };

@@ -58,6 +58,7 @@ export async function buildDryRunView(run: DryRun, subject: Subject, deps: Deps)
     problems: run.refused === undefined ? [] : [refusedText(run.refused, kind)],
     automatic: run.automatic,
     newsNote: run.newsNote,
+    rule: run.rule && { applies: run.rule.applies, text: splitAtPeople(run.rule.text) },
     steps: steps.flat(),
   };
 }

@@ -90,6 +90,8 @@ export type DryRunView = {
   automatic: { defined: boolean; applies: boolean };
   /** Says that a channel will hear of the outcome. */
   newsNote?: string;
+  /** Says whether the definition's rule would approve, or why not. If it `applies`, there are no `steps`. */
+  rule?: { applies: boolean; text: TextWithPeople };
   /** Only in the editor's test. */
   writes?: WritesView;
   steps: readonly {

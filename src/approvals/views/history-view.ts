@@ -19,6 +19,8 @@ import { colleaguesAddresses } from '../notify/words/addresses';
 import { missingText, stepNames, valuesText } from '../notify/words/conditions';
 import { hadEditedText } from '../notify/words/had-edited';
 import { refusalReason } from '../notify/words/refusals';
+import { byRuleText } from '../notify/words/rule';
+import { BY_RULE } from '../notify/words/status';
 import { approvedLines } from '../store/approved';
 import type { HistoryView } from './contract';
 import { newsInEntries, type StaffingNews } from './history-lines';
@@ -300,6 +302,7 @@ function conditionsText(approval: Approval, { type, steps }: ConditionEvent): st
 export function quoteIn(approval: Approval, event: ApprovalEvent, sequence: number): TextWithPeople {
   if (event.type === 'content.changed')
     return quotedChanges(approval, event, sequence).flatMap((sentence) => splitAtPeople(` ${sentence}`));
+  if (isClosingByRule(approval, event)) return splitAtPeople(byRuleText(approval).slice(BY_RULE.length));
   if (event.type === 'fields.changed') return splitAtPeople(`. ${event.changes.map(changeText).join(' ')}`);
   return 'fields' in event && event.fields.length > 0 ? splitAtPeople(`. ${valuesText(event.fields)}`) : [];
 }
@@ -361,8 +364,14 @@ const changedText = (approval: Approval, event: EventOf<'content.changed'>): str
     ? 'The change to the content was undone'
     : `The content changed: ${event.changes.map(partName).join(', ')}. ${meaningText(approval, event)}`;
 
-function closedText(approval: Approval, { by, outcome }: EventOf<'approval.closed'>): TextWithPeople {
+/** An earlier outcome, which people gave and undid, has their name. */
+const isClosingByRule = ({ byRule }: Approval, event: ApprovalEvent): boolean =>
+  byRule === true && event.type === 'approval.closed' && event.by.type === 'system';
+
+function closedText(approval: Approval, event: EventOf<'approval.closed'>): TextWithPeople {
+  const { by, outcome } = event;
   if (outcome === 'cancelled' && by.type === 'account') return [person(by.accountId), ' cancelled the approval'];
+  if (isClosingByRule(approval, event)) return [BY_RULE];
   return [`The approval ended: ${outcome === 'approved' && isPassedByVote(approval) ? 'vote closed' : outcome}`];
 }
 

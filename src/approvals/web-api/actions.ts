@@ -17,6 +17,7 @@ type ActionOutput = {
   readonly verdict: string;
   readonly outdated: boolean;
   readonly changed: boolean;
+  readonly byRule: boolean;
 };
 /** Errors stop the rule and appear in its audit log. */
 type ActionAnswer = ActionOutput | { readonly errors: readonly { readonly message: string }[] };
@@ -121,6 +122,7 @@ const toOutput = ({
   verdict,
   outdated,
   changed,
+  byRule,
 }: ApprovalAnswer): ActionOutput => ({
   approvalId: approval,
   state: state === 'approved' && !final ? 'pending' : state,
@@ -129,6 +131,7 @@ const toOutput = ({
   verdict: verdict.state,
   outdated,
   changed,
+  byRule,
 });
 
 const errors = (message: string): ActionAnswer => ({ errors: [{ message }] });

@@ -120,6 +120,7 @@ export const approvalAnswer = z.object({
     z.boolean(),
     'The content changed after a decision was made, even if that outdates nothing.',
   ),
+  byRule: withDescription(z.boolean(), 'Approved by the definition’s rule. No one decided, and no step has passed.'),
   waitingFor: withDescription(z.array(z.string()), 'The approvers who have yet to decide in an open step.'),
   steps: z.array(stepAnswer),
 });
@@ -149,6 +150,7 @@ export const toApprovalAnswer = (
   ...overdueOf(approval),
   ...scriptVerdict,
   changed: hasChangedSinceDecision(approval),
+  byRule: approval.byRule === true,
   waitingFor: waitingFor(approval),
   steps: approval.steps.map((step) => toStep(step, comments)),
 });

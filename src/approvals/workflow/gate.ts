@@ -1,13 +1,18 @@
 import * as z from 'zod/mini';
 import { type DefinitionId, type Instant, toDefinitionId } from '../../base/shared/brand';
 import { parseJson } from '../../base/shared/http-answer';
+import { isNeeded } from '../../site/subjects/core/doubts';
 import type { SubjectKey, SubjectState } from '../../site/subjects/core/model';
+import type { MarkMissing } from '../../site/subjects/fields/missing-fields';
 import { isDeleted } from '../core/approval';
+import { anyStepCondition } from '../core/content/trigger';
+import type { Definition } from '../core/definition';
 import { isDirect } from '../core/direct';
 import type { Approval } from '../core/model';
 import { decidingApprovalIn, type VerdictState } from '../core/verdict/verdict';
 import type { RefreshApprovals } from '../events/current-approvals';
 import { missingText } from '../notify/words/conditions';
+import { HOW_TO_NEED_NO_APPROVAL } from '../notify/words/refusals';
 import type { StoredApproval } from '../store/store';
 
 /** The workflow rule's settings. Jira stores them, and they may contain arbitrary data. */
@@ -31,14 +36,15 @@ type Deps = {
   readWorkItem: (key: string, edits: Edits) => Promise<SubjectState | undefined>;
   loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
   /** Undefined if the definition is archived or unknown. */
-  loadDefinitionName: (definition: DefinitionId) => Promise<string | undefined>;
+  loadDefinition: (definition: DefinitionId) => Promise<Definition | undefined>;
+  markMissing: MarkMissing;
 };
 
 /**
  * Allows a transition only while the verdict of the chosen definition holds for the work item's current
  * content. Reads Baton's records rather than the work item's properties, which anyone who can edit it can write.
  */
-export function createGate({ now, readWorkItem, loadApprovals, refreshApprovals, loadDefinitionName }: Deps) {
+export function createGate({ now, readWorkItem, loadApprovals, refreshApprovals, loadDefinition, markMissing }: Deps) {
   return async function gate(issueKey: string, configured: unknown, edits: Edits = {}): Promise<GateAnswer> {
     const chosen = parseSettings(configured);
     if (!chosen.success)
@@ -60,12 +66,26 @@ export function createGate({ now, readWorkItem, loadApprovals, refreshApprovals,
       now(),
     );
     const state = deciding?.state ?? 'not-started';
-    return state === 'approved' ? { result: true } : explain(state, deciding?.approval, definitionId);
+    if (state === 'approved') return { result: true };
+    const withoutStep = WITH_PEOPLE.includes(state) ? undefined : await explainMissingStep(definitionId, read);
+    return withoutStep ?? explain(state, deciding?.approval, definitionId);
   };
+
+  /** Undefined unless a request would be refused, because no step applies. */
+  async function explainMissingStep(id: DefinitionId, read: SubjectState): Promise<GateAnswer | undefined> {
+    const definition = await loadDefinition(id);
+    if (definition === undefined || anyStepCondition(definition) === undefined) return undefined;
+    const { facts, content } = await markMissing(read, definition);
+    if (definition.steps.some(({ when }) => when === undefined || isNeeded(when, facts, content.names)))
+      return undefined;
+    return refuse(
+      `The approval “${definition.name}” can’t be requested, because no step applies to this work item. ${HOW_TO_NEED_NO_APPROVAL}`,
+    );
+  }
 
   async function explain(state: ClosedState, deciding: Approval | undefined, id: DefinitionId): Promise<GateAnswer> {
     const approval = deciding && !isDeleted(deciding) ? deciding : undefined;
-    const name = approval?.definition.name ?? (await loadDefinitionName(id));
+    const name = approval?.definition.name ?? (await loadDefinition(id))?.name;
     if (name === undefined)
       return refuse(
         'This transition waits for an approval whose definition is archived or doesn’t exist. Ask a Jira admin to choose a definition in its rule.',
@@ -77,6 +97,9 @@ export function createGate({ now, readWorkItem, loadApprovals, refreshApprovals,
 }
 
 type ClosedState = Exclude<VerdictState, 'approved'>;
+
+/** In these states, people are deciding or have said no, which matters more than whether a new request could start. */
+const WITH_PEOPLE: readonly VerdictState[] = ['pending', 'provisional', 'rejected'];
 
 const HINT = 'Open the Approvals panel of this work item to continue.';
 

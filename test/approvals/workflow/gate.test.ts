@@ -14,7 +14,8 @@ async function given() {
     loadApprovals: async () => [await engine.load(id)],
     refreshApprovals: async (_state, stored, wanted) =>
       stored.map(({ state }) => state).filter((approval) => approval.definition.id === wanted),
-    loadDefinitionName: async (wanted) => (wanted === definition().id ? 'Release' : undefined),
+    loadDefinition: async (wanted) => (wanted === definition().id ? definition({ name: 'Release' }) : undefined),
+    markMissing: async (state) => state,
   });
   return { relay: () => engine.relay(id), gate };
 }

@@ -27,6 +27,7 @@ export const webhookEvent = z.object({
     ),
     outdated: withDescription(z.optional(z.boolean()), 'As in the API.'),
     changed: withDescription(z.optional(z.boolean()), 'As in the API.'),
+    byRule: withDescription(z.optional(z.literal(true)), 'Set if the definition’s rule gave the approval.'),
     correlation: text('Finds the event in the trace.'),
     by: text('Who acted.'),
     from: text('Who had the work item or its offer.'),

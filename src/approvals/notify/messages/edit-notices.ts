@@ -7,7 +7,7 @@ import { seatOf } from '../../core/steps/seat';
 import { changesTableField } from '../../core/table/rows';
 import { labelsOf } from '../../core/verdict/label-state';
 import { HOW_TO_GIVE_ACCESS, RESTART_OR_UNDO, UNCHECKED_CAUSE } from '../../core/words';
-import { approvedForOther, fieldLines, stepsText } from '../words/conditions';
+import { approvedForOther, fieldLines, RULE_UNMET, stepsText } from '../words/conditions';
 import { notRenewedText } from '../words/renewal';
 import { latestChangesOf } from '../words/sections';
 import { type ApprovalMessage, decisionLines, type MessageSource, namesFor, say, sayChanged } from './message';
@@ -54,14 +54,15 @@ export function outdated(source: MessageSource): ApprovalMessage {
   const { missingSteps, status } = source.approval;
   if (missingSteps === undefined && status === 'approved') return outdatedByEdit(source);
   const message = missingSteps ? outdatedByMissingSteps(source, missingSteps) : sayChanged(source, 'outdated');
-  return { ...message, howToRestart: RESTART_OR_UNDO };
+  // An approval by rule stays outdated if the change is undone.
+  return { ...message, howToRestart: source.approval.byRule ? 'Request approval again.' : RESTART_OR_UNDO };
 }
 
 function outdatedByMissingSteps(source: MessageSource, missingSteps: readonly number[]): ApprovalMessage {
   const { approval } = source;
   const cause = approvedForOther(approval, missingSteps);
   const again = cause ? ` again ${WHY_NEEDED_AGAIN[cause]}` : '';
-  const missing = `${stepsText(approval, missingSteps)} became necessary${again}`;
+  const missing = approval.byRule ? RULE_UNMET : `${stepsText(approval, missingSteps)} became necessary${again}`;
   const buildMessage = approval.changed ? sayChanged : say;
   return {
     ...buildMessage(source, 'outdated-incomplete', { missing }),

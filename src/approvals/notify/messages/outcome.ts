@@ -2,6 +2,7 @@ import { isExternal, type PersonId } from '../../../base/shared/brand';
 import { oneLine } from '../../../clients/mail/text';
 import { readsFromOutside } from '../../../messaging/core/stored-access';
 import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
+import { splitAtPeople } from '../../../site/subjects/core/person-token';
 import { hasChangedSinceDecision, isPassedByVote } from '../../core/approval';
 import { isOnlyEditedBy } from '../../core/content/edit-log';
 import type { Vote } from '../../core/definition';
@@ -17,8 +18,9 @@ import { CHANGED_SINCE, noConsentText } from '../../core/words';
 import { formerHolderOf } from '../card';
 import { missingNote } from '../words/conditions';
 import { hadEditedText } from '../words/had-edited';
+import { byRuleText } from '../words/rule';
 import { sectionsSinceRequest } from '../words/sections';
-import { closingReason, itemOf } from '../words/status';
+import { BY_RULE, closingReason, itemOf } from '../words/status';
 import {
   type ApprovalMessage,
   byName,
@@ -47,6 +49,9 @@ import { cardIn } from './review';
 
 type Reader = PersonId | undefined;
 
+/** A site's template may say "Approved by {{deciders}}". */
+export const RULE_AS_DECIDER: readonly Phrase[] = [['rule']];
+
 /** The outcome, as notices and emails announce it. */
 export function outcomeMessage(source: MessageSource, approval: ClosedApproval): ApprovalMessage {
   const voidReason = voidReasonOf(approval);
@@ -61,7 +66,7 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
   const isRequester = row.recipient === approval.requester || row.recipient === actingRequester(approval);
   const message = say(source, isVote ? 'vote-closed' : approval.status, {
     result: approvalResult(approval, row.recipient),
-    deciders: [...new Set(decisive.map(({ decider }) => decider))],
+    deciders: decidersFor(approval),
     comment: soleDecision && comments?.get(soleDecision.decision.sequence),
     isRequester,
   });
@@ -87,6 +92,9 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
   };
 }
 
+const decidersFor = (approval: Approval): readonly PersonId[] | readonly Phrase[] =>
+  approval.byRule ? RULE_AS_DECIDER : [...new Set(decisiveIn(approval).map(({ decider }) => decider))];
+
 /** The requester learns if what was approved isn't what they requested, unless they made every change themselves. */
 function changesForRequester({ approval, row, isEmail = false }: MessageSource): ApprovalMessage['changed'] {
   if (approval.status !== 'approved' || isOnlyEditedBy(approval, row.recipient)) return undefined;
@@ -102,7 +110,9 @@ function voidOutcome(source: MessageSource, approval: ClosedApproval, reason: Vo
   const validity = reason === 'lapsed' && at !== undefined ? [phrase`The approval was valid until ${{ at }}.`] : [];
   const votes = decisiveSteps(approval).filter(({ winner }) => winner !== undefined);
   return {
-    ...say(source, 'approved', { result: approvalResult({ ...approval, steps: votes }, reader) }),
+    ...say(source, 'approved', {
+      result: approval.byRule ? [] : approvalResult({ ...approval, steps: votes }, reader),
+    }),
     page: cardIn(source),
     notes: [...validity, ...editorConsentNotes(source), ...outcomeNotes(approval, reader)],
     details: decisionList(source, approval).details,
@@ -231,6 +241,8 @@ export const overruledNotes = (approval: Approval): readonly Phrase[] =>
 
 export function approvalResult(approval: ClosedApproval, reader?: PersonId): Phrase {
   if (approval.status === 'cancelled') return cancellation(approval, reader);
+  // A channel has no `reader`, and doesn't learn the condition.
+  if (approval.byRule) return splitAtPeople(`${reader === undefined ? BY_RULE : byRuleText(approval)}.`);
   const lines = decisiveSteps(approval).map((step) => phrase`${stepPrefix(approval, step)}${stepResult(step, reader)}`);
   return joinPhrases(lines, '\n');
 }

@@ -7,7 +7,7 @@ import type { Approval, ClosedApproval } from '../../core/model';
 import { voidReasonOf } from '../../core/verdict/verdict';
 import { cardOf, pageFactsOf } from '../card';
 import { type ApprovalMessage, listPhrase, type MessageSource, say } from '../messages/message';
-import { changedSinceNotes, decisiveIn, overruledNotes, validityNotes } from '../messages/outcome';
+import { changedSinceNotes, decisiveIn, overruledNotes, RULE_AS_DECIDER, validityNotes } from '../messages/outcome';
 import { itemOf } from '../words/status';
 
 /** The news for people and channels. It has no excerpt, changes, or comments, whatever its template. */
@@ -25,10 +25,11 @@ export function newsMessage(source: MessageSource): ApprovalMessage {
   const approved = voidReasonOf(approval) === undefined ? 'Approved' : 'It was approved';
   const verb = isVote ? 'The vote closed' : approved;
   const day = { at: approval.closedAt, slackFormat: '{date_short}' };
+  const deciders = [...new Set(approvalsIn(approval).map(({ decider }) => decider))].filter((id) => !isExternal(id));
   return {
     ...say(source, isVote ? 'news-vote' : 'news', {
       result: phrase`${verb} on ${day}${byApprovers(approval)}.`,
-      deciders: [...new Set(approvalsIn(approval).map(({ decider }) => decider))].filter((id) => !isExternal(id)),
+      deciders: approval.byRule ? RULE_AS_DECIDER : deciders,
     }),
     ...linkOnly,
     page: { version },
@@ -69,6 +70,7 @@ const nameOf = (person: PersonId): Phrase => (isExternal(person) ? [AN_EXTERNAL_
 
 /** " by Cleo (for Ben) and 2 external approvers". Empty if only votes and deadlines decided. */
 function byApprovers(approval: Approval): Phrase {
+  if (approval.byRule) return [' by rule'];
   const seatByDecider = new Map(approvalsIn(approval).map(({ decider, id }) => [decider, id]));
   const externalCount = [...seatByDecider.keys()].filter(isExternal).length;
   const names = [...seatByDecider]

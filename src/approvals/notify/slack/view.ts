@@ -9,7 +9,7 @@ import { fieldChanges } from '../../core/fields/field-changes';
 import type { Approval, FieldValue } from '../../core/model';
 import { withRowLabels, withTaskLabels } from '../../core/table/labels';
 import { withoutRowValues } from '../../core/table/rows';
-import { approvalView } from '../hidden';
+import { approvalView, withoutRuleCondition } from '../hidden';
 import type { WaitingApproval } from '../inbox';
 import type { KeptWithTitlesOnly } from '../kept';
 
@@ -57,7 +57,7 @@ function withoutValues(approval: Approval) {
   const hide = createHiding();
   return {
     ...approval,
-    terms: { ...approval.terms, approveWhen: undefined },
+    terms: withoutRuleCondition(approval),
     steps: approval.steps.map(withoutRowValues),
     basis: withoutExcerpts(basis),
     changed: changed && {

@@ -115,9 +115,12 @@ export function stepsText({ steps }: Approval, indexes: readonly number[]): stri
   return `${labels.length === 1 ? 'step' : 'steps'} ${list(labels, { serialComma: false })}`;
 }
 
+export const RULE_UNMET = 'the rule that approved it no longer applies';
+
 /** Names the missing steps that make an approved request outdated. The text is meant to follow a colon. */
 export function missingText(approval: Approval, steps = approval.missingSteps): string | undefined {
   if (steps === undefined) return undefined;
+  if (approval.byRule) return RULE_UNMET;
   const names = stepsText(approval, steps);
   const other = approvedForOther(approval, steps);
   if (other) return `${names} ${steps.length === 1 ? 'was' : 'were'} approved for another ${other}`;

@@ -7,6 +7,9 @@ import { changesSince } from '../../core/content/edit-log';
 import { seenOf } from '../../core/content/seen';
 import type { Approval } from '../../core/model';
 
+export const HOW_TO_NEED_NO_APPROVAL =
+  'If it needs no approval, an admin can set “Approve without asking if…” in the definition.';
+
 /** Why a person's action was refused. */
 export type RefusalReason =
   | ApprovalRefusal
@@ -104,7 +107,7 @@ const REFUSALS: Record<RefusalReason, Text> = {
   'not-found': (about) => `This approval does not exist on ${about}. Reload the page.`,
   'page-too-large': () =>
     `This page has ${OVER_PAGE_LIMITS}, which is more than Baton can compare. Split it into smaller pages.`,
-  'no-step-applies': (about) => `No step applies to ${about}. Choose another definition.`,
+  'no-step-applies': (about) => `No step applies to ${about}. Choose another definition. ${HOW_TO_NEED_NO_APPROVAL}`,
   'not-licensed':
     'This site has no active license for Baton, so no new approval can start. Open ones can be finished. A Jira admin can renew the license under Manage apps.',
   'outside-space': (about) => `This definition belongs to another space than ${about}. Choose another one.`,

@@ -19,16 +19,21 @@ export const OUTCOME_LABEL: Record<ApprovalOutcome, string> = {
   cancelled: 'Cancelled',
 };
 
+/** What every reader may learn of an approval that its definition's rule gave. */
+export const BY_RULE = 'Approved by rule';
+
 /** What "Approved" is called for this approval. */
-export const passedLabelOf = (approval: Approval): string =>
-  isPassedByVote(approval) ? 'Vote closed' : OUTCOME_LABEL.approved;
+export function passedLabelOf(approval: Approval): string {
+  if (approval.byRule) return BY_RULE;
+  return isPassedByVote(approval) ? 'Vote closed' : OUTCOME_LABEL.approved;
+}
 
 /** For an approval that still counts after an edit, because its definition only reports edits. */
 export const changedSinceLabelOf = (approval: Approval): string => `${passedLabelOf(approval)}, changed since`;
 
 /** The outcome within a sentence. */
 export const outcomeWordOf = (approval: Approval): string =>
-  isPassedByVote(approval) ? 'vote closed' : approval.status;
+  approval.status === 'approved' ? passedLabelOf(approval).toLowerCase() : approval.status;
 
 export const outcomeLabelOf = (approval: ClosedApproval): string =>
   approval.status === 'approved' ? passedLabelOf(approval) : OUTCOME_LABEL[approval.status];

@@ -45,9 +45,9 @@ export function stepConditionWithoutValues(
   return status === 'left-out' ? `${rule} Skipped for now.` : rule;
 }
 
-const singularNameOf = (field: FieldValue): string => (field.part === 'labels' ? 'Label' : nameOf(field));
+export const singularNameOf = (field: FieldValue): string => (field.part === 'labels' ? 'Label' : nameOf(field));
 
-function conditionText(condition: Condition, nameOfFact: (fact: string) => string, isNegated = false): string {
+export function conditionText(condition: Condition, nameOfFact: (fact: string) => string, isNegated = false): string {
   if (condition.op === 'not') return conditionText(condition.of, nameOfFact, !isNegated);
   if ('fact' in condition) return `${nameOfFact(condition.fact)} ${testText(condition, isNegated)}`;
   const parts = condition.of.map((operand) => {

@@ -73,6 +73,7 @@ export type ApprovalRow = {
   finalAt?: number;
   /** Set if votes alone passed it, so that it reads "Vote closed" instead of "Approved". */
   isPassedByVote?: boolean;
+  isByRule?: boolean;
   /** Omitted if there is no one to remind. */
   remind?: RowAction;
   /** The seats that can be given to someone else, including those that deactivated people have left. */
@@ -80,7 +81,10 @@ export type ApprovalRow = {
 };
 
 /** An approval of a work item or page that was deleted, or that the viewer can't open. */
-export type HiddenApprovalRow = Pick<ApprovalRow, 'approvalId' | 'definition' | 'startedAt' | 'isPassedByVote'> & {
+export type HiddenApprovalRow = Pick<
+  ApprovalRow,
+  'approvalId' | 'definition' | 'startedAt' | 'isPassedByVote' | 'isByRule'
+> & {
   /** How it ended, whatever has happened since. `provisional` is approved, but can still be undone. */
   outcome?: ApprovalOutcome | 'provisional';
   closedAt?: number;

@@ -46,6 +46,7 @@ export function toApprovalRow(approval: Approval, { subject, viewer, at }: Facts
     startedAt: approval.startedAt,
     state,
     isPassedByVote: isPassedByVote(approval) || undefined,
+    isByRule: approval.byRule,
     ...statusDetailsOf(approval, state),
     change: changeOf(approval, subject.version),
     ...offersOf(approval, viewer, at),
@@ -66,6 +67,7 @@ export function toHiddenRow(approval: Approval): HiddenApprovalRow {
     ...row,
     outcome: approval.status === 'approved' && !approval.settled ? 'provisional' : approval.status,
     isPassedByVote: isPassedByVote(approval) || undefined,
+    isByRule: approval.byRule,
     closedAt: approval.closedAt,
   };
 }
@@ -127,7 +129,8 @@ function whyStepsAreMissing(approval: Approval, missingSteps: readonly number[])
 /** Says why the approval may not cover the subject as it is now. `version` is a page's current version. */
 function changeOf(approval: Approval, version = 0): string | undefined {
   const { status, outdatedAt, changed, missingSteps } = approval;
-  if (missingSteps !== undefined) return whyStepsAreMissing(approval, missingSteps);
+  if (missingSteps !== undefined)
+    return approval.byRule ? 'The rule no longer applies' : whyStepsAreMissing(approval, missingSteps);
 
   // If a definition only reports changes, its approval can be about earlier content without being outdated.
   const hasKnownChange = outdatedAt !== undefined || (status === 'approved' && hasChangedSinceDecision(approval));

@@ -27,16 +27,19 @@ export type SpaceRow = {
   /** Set if the approval was rejected or has expired. */
   ended?: { by: readonly string[]; at: number };
   /** The last approved version in this series, which may come from an earlier approval. */
-  approved?: { version: number; url: string; changesUrl?: string; by: readonly string[]; at: number };
+  approved?: { version: number; url: string; changesUrl?: string } & Signed;
   /** In place of `approved`, if a deleted version has left the approved one's number unknown. */
-  approvedUnnumbered?: { by: readonly string[]; at: number };
+  approvedUnnumbered?: Signed;
   /** Set only if an approval is valid or has lapsed. */
   validUntil?: number | 'never';
   /** When a `provisional` approval becomes final. */
   finalAt?: number;
   /** Set if votes alone passed it, so that it reads "Vote closed" instead of "Approved". */
   isPassedByVote?: boolean;
+  isByRule?: boolean;
 };
+
+type Signed = { by: readonly string[]; at: number; isByRule?: boolean };
 
 /** Who a definition asks first. `people` are the accounts that it names. */
 export type FirstStepView = { asks: string; description: string; people: readonly string[] };

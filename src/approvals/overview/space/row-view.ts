@@ -30,6 +30,7 @@ export function toSpaceRow(approval: Approval, facts: Facts): SpaceRow | undefin
     definition: { id: definition.id, name: definition.name },
     state,
     isPassedByVote: isPassedByVote(approval) || undefined,
+    isByRule: approval.byRule,
     edit: isEdited ? { by: page.editedBy, at: page.editedAt } : undefined,
     ...(status === 'pending' && openProgressOf(approval)),
     ended: endOf(approval),
@@ -77,7 +78,7 @@ function approvedSummaryOf(
   page: ListedPage,
 ): Pick<SpaceRow, 'approved' | 'approvedUnnumbered'> {
   if (approval?.status !== 'approved' || isDeleted(approval)) return {};
-  const signed = { by: decidersOf(approval, ['approve', 'vote']), at: approval.closedAt };
+  const signed = { by: decidersOf(approval, ['approve', 'vote']), at: approval.closedAt, isByRule: approval.byRule };
   const approved = approvedVersionOf(approval);
   if (approved === undefined) return { approvedUnnumbered: signed };
   return {

@@ -7,11 +7,13 @@ import type { SubjectState } from '../../../site/subjects/core/model';
 import { peopleIn, withNames } from '../../../site/subjects/core/person-token';
 import type { Definition } from '../../core/definition';
 import { DIRECT } from '../../core/direct';
-import type { DryRunStep } from '../../core/dry-run';
+import type { DryRun, DryRunStep } from '../../core/dry-run';
 import { needsPeople } from '../../core/steps/chosen';
 import { indexesByDefinedStep } from '../../core/table/rows';
 import { newestFirst } from '../../core/verdict/order';
 import { openAmong } from '../../core/verdict/verdict';
+import { NO_ONE_ASKED } from '../../notify/words/rule';
+import { BY_RULE } from '../../notify/words/status';
 import { stepConditionWithoutValues } from '../../notify/words/step-condition';
 import type { ApprovalServices } from '../../services';
 import { dryRunProblemText } from '../../views/dry-run-view';
@@ -60,7 +62,7 @@ export async function loadContent(
       ...selected,
       open: open && { since: open.startedAt, url: subject.url },
       newsNote: newsNoteOf(selected),
-      steps: await describeSteps(deps, selected, admitted),
+      ...(await describePlan(deps, selected, admitted)),
     },
   };
 }
@@ -70,52 +72,58 @@ export const subjectHeadingOf = ({ subject, content: { version } }: SubjectState
 
 const MAX_NAMED = 5;
 
-async function describeSteps(
+async function describePlan(
   deps: Deps,
   definition: Definition,
   admitted: AccessibleSubject & Reader,
-): Promise<readonly StepLine[]> {
+): Promise<{ readonly steps: readonly StepLine[]; readonly rule: DryRun['rule'] }> {
   const { state } = admitted;
-  const steps = await dryRunForSlack(deps, definition, admitted);
+  const { steps, rule } = await dryRunForSlack(deps, definition, admitted);
   const named = steps.flatMap(({ people, cannotOpen = [], condition = '' }) => [
     ...people.slice(0, MAX_NAMED).map(({ id }) => id),
     ...cannotOpen.slice(0, MAX_NAMED),
     ...peopleIn(condition),
   ]);
-  const nameOf = await fetchNameLookup(deps, named);
+  const nameOf = await fetchNameLookup(deps, [...named, ...peopleIn(rule?.text ?? '')]);
   const absences = await describeAbsences(deps, steps, admitted);
   const indexesByStep = indexesByDefinedStep(steps.map(({ step }) => step));
-  return definition.steps.map((step, position) => {
+  const youChoose = rule?.applies ? 'You choose who approves if the rule stops applying.' : 'You choose who approves.';
+  const stepLines = definition.steps.map((step, position) => {
     const isChosen = needsPeople(step, state.subject);
     // A table has a line for each of its rows that applies.
     const indexes = indexesByStep[position] ?? [];
     const previews = indexes.flatMap((index) => steps[index] ?? []);
     const asked = previews.filter((each) => each.step.status !== 'left-out').map((each) => askedText(each, nameOf));
     const lines = [
-      ...(isChosen ? [`You choose who approves.${dueText(step)}`] : asked),
+      ...(isChosen ? [`${youChoose}${dueText(step)}`] : asked),
       ...indexes.map((index) => absences.get(index)),
       withNames(previews[0]?.condition ?? '', nameOf),
     ];
     return { name: step.name, isChosen, text: lines.filter(Boolean).join('\n') || 'Skipped for now.' };
   });
+  return { steps: stepLines, rule: rule && { ...rule, text: withNames(rule.text, nameOf) } };
 }
 
-/** No approval exists yet to take a `ViewForSlack` of. Of a dry run's steps, only the conditions and rows quote the subject. */
+/** No approval exists yet to take a `ViewForSlack` of. Of a dry run, only conditions and rows quote the subject. */
 async function dryRunForSlack(
   deps: Deps,
   definition: Definition,
   { state, requester }: AccessibleSubject,
-): Promise<readonly DryRunStep[]> {
-  const [{ steps }, { settings }] = await Promise.all([
+): Promise<Pick<DryRun, 'steps' | 'rule'>> {
+  const [{ steps, rule }, { settings }] = await Promise.all([
     deps.dryRun(definition, state, requester),
     deps.connections.all(),
   ]);
-  if (!settings.titlesOnly) return steps;
-  return steps.map((each) => ({
+  if (!settings.titlesOnly) return { steps, rule };
+  const withoutValues = steps.map((each) => ({
     ...each,
     row: undefined,
     condition: each.step.when && stepConditionWithoutValues(each.step.when, state, each.step),
   }));
+  return {
+    steps: withoutValues,
+    rule: rule?.applies ? { applies: true, text: `${BY_RULE}. ${NO_ONE_ASKED}` } : undefined,
+  };
 }
 
 /** Lists who is unavailable in each step and when they return. Never includes the reason. */

@@ -5,6 +5,7 @@ import { escapeUrl } from '../../../messaging/blocks/elements';
 import { escapeMrkdwn } from '../../../messaging/blocks/limits';
 import type { FormFaults } from '../../../messaging/bridge/views';
 import { isDirect, MUST_APPROVE } from '../../core/direct';
+import { BY_RULE } from '../../notify/words/status';
 import { checkRequest, type RequestInput, type RequestRefusal, requestApproval } from '../../process/request';
 import type { ApprovalServices } from '../../services';
 import { type AccessibleSubject, admit, resolveChosenAccounts } from './checks';
@@ -71,13 +72,13 @@ export async function startFromForm(
   const begun = await requestApproval(services, { ...prepared, requestId: `slack:${sender.team}:${view.id}` });
   if (!begun.ok) return err({ faults: toFaults(begun.error) });
 
-  const { definition, subject, chosen = [] } = begun.value.state;
+  const { definition, subject, chosen = [], byRule } = begun.value.state;
   const name = escapeMrkdwn(subjectHeadingOf(prepared.state), 200).replaceAll('|', '¦');
+  const link = `<${escapeUrl(subject.url)}|${name}>`;
+  if (byRule) return ok(`${BY_RULE}: ${link}\nNo one was asked.`);
   const people = chosen.flatMap((each) => each.people);
   const next = isDirect(definition)
     ? `Baton is asking ${namesText(people, await fetchNameLookup(services, people))}`
     : `Baton has started “${definition.name}”`;
-  return ok(
-    `Approval requested: <${escapeUrl(subject.url)}|${name}>\n${escapeMrkdwn(next)}, and will tell you the outcome.`,
-  );
+  return ok(`Approval requested: ${link}\n${escapeMrkdwn(next)}, and will tell you the outcome.`);
 }

@@ -35,6 +35,8 @@ export type FormContent = {
   /** Undefined for a direct request. */
   readonly selected?: DefinitionOption & {
     readonly steps: readonly StepLine[];
+    /** What the definition's rule would do. If it `applies`, only the steps whose people are chosen are shown. */
+    readonly rule?: { readonly applies: boolean; readonly text: string };
     readonly newsNote?: string;
     /** An open approval that uses this definition. */
     readonly open?: { readonly since: number; readonly url: string };
@@ -108,7 +110,7 @@ function directFields({ absences }: FormContent): readonly KnownBlock[] {
 }
 
 function definitionFields(
-  { id, name, steps, open, newsNote }: NonNullable<FormContent['selected']>,
+  { id, name, steps, open, rule, newsNote }: NonNullable<FormContent['selected']>,
   { definitions: offered, absences }: FormContent,
 ): readonly KnownBlock[] {
   const first = offered.slice(0, MAX_OPTIONS);
@@ -132,7 +134,9 @@ function definitionFields(
           ]
         : [],
     ),
-    ...steps.map(({ name: stepName, isChosen, text }, index) => {
+    ...context(rule ? [plain(rule.text, LABEL_CHARS)] : []),
+    ...steps.flatMap(({ name: stepName, isChosen, text }, index) => {
+      if (rule?.applies && !isChosen) return [];
       const onlyStepHeading = isUnnamedStep(stepName) ? 'Approvers' : stepName;
       const heading = steps.length > 1 ? numberedStep(index, stepName) : onlyStepHeading;
       return isChosen ? peopleField(index, heading, [text, absences?.get(index)]) : stepBlock(heading, text);

@@ -16,7 +16,19 @@ export function approvalName(
 /** Returns the IDs of everyone shown in the panel. An entry is undefined if its role is unfilled. */
 export const peopleIn = (approvals: readonly ApprovalView[]): (string | undefined)[] =>
   approvals.flatMap(
-    ({ requester, standIn, steps, may, wait, fields = [], replies = [], remarks = [], questions = [] }) => [
+    ({
+      requester,
+      standIn,
+      steps,
+      may,
+      wait,
+      fields = [],
+      replies = [],
+      remarks = [],
+      questions = [],
+      byRule = [],
+    }) => [
+      ...namedIn({ text: byRule }),
       ...questions.flatMap(({ by, answer }) => [by, answer?.by]),
       ...[...replies, ...remarks].map(({ by }) => by),
       ...remarks.flatMap(({ label }) => namedIn({ text: label })),
@@ -40,12 +52,14 @@ export const peopleIn = (approvals: readonly ApprovalView[]): (string | undefine
     ],
   );
 
-export const peopleInDryRun = ({ steps }: Pick<DryRunView, 'steps'>): string[] =>
-  steps.flatMap(({ people, excluded, escalations }) => [
+export const peopleInDryRun = ({ steps, rule }: Pick<DryRunView, 'steps' | 'rule'>): string[] => [
+  ...(rule === undefined ? [] : namedIn(rule)),
+  ...steps.flatMap(({ people, excluded, escalations }) => [
     ...people.flatMap(({ id, delegates }) => [id, ...delegates]),
     ...excluded.map(({ id }) => id),
     ...escalations.map(({ to }) => to),
-  ]);
+  ]),
+];
 
 /** Returns the steps that would have no approver able to decide if the approval started now. */
 export const stuckSteps = ({ steps }: Pick<DryRunView, 'steps'>): DryRunView['steps'] =>

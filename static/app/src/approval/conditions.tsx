@@ -29,7 +29,7 @@ export function Conditions({ approval, people }: { approval: ApprovalView; peopl
       )}
       {missing === undefined ? null : (
         <Message tone="warning" title={missing}>
-          <p>{texts.outdatedHint(approval.may.restart)}</p>
+          <p>{texts.outdatedHint(approval.may.restart, approval.byRule !== undefined)}</p>
         </Message>
       )}
     </>

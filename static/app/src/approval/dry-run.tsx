@@ -9,6 +9,7 @@ import { type Fact, Facts } from '../ui/facts';
 import { Message } from '../ui/status';
 import styles from './approval.module.css';
 import { peopleInDryRun, stuckSteps } from './approvals';
+import { RuleNote } from './rule-note';
 import { ExcludedPeople, FoldedList, StepGroups } from './step-lists';
 import { awayText, toGroups } from './steps';
 
@@ -21,6 +22,7 @@ export function DryRun({ run }: { run: DryRunView }): ReactElement {
   return (
     <div>
       <DryRunProblems run={run} />
+      <RuleNote rule={run.rule} people={people} />
       <StepGroups groups={toGroups(steps, (step, previous) => step.group === previous.group)} label={texts.title}>
         {(step) => (
           <section aria-label={texts.step(step.name)}>

@@ -4,6 +4,7 @@ import { headingTexts as texts } from '../texts/heading';
 import { formatDate, formatInstant, formatIsoDate, formatTime, isToday } from '../ui/dates';
 import type { Fact } from '../ui/facts';
 import type { Badge } from '../ui/tone';
+import { textOf } from './history-text';
 import { momentText } from './steps';
 
 type SignedDecision = DecisionView & { by: string };
@@ -33,7 +34,7 @@ function earlierHeading(approval: ApprovalView, reader: HeadingReader): Heading 
   if (approval.state !== 'approved' || approval.setAside === 'overruled')
     return { ...currentHeading(approval, reader), tone: 'quiet' };
   const label = passedTexts(approval).wasApproved(approval.approvedVersion?.version);
-  return { tone: 'quiet', label, facts: [requestFact(approval, reader)] };
+  return { tone: 'quiet', label, facts: [byRuleText(approval, reader), requestFact(approval, reader)] };
 }
 
 function currentHeading(approval: ApprovalView, reader: HeadingReader): Heading {
@@ -198,7 +199,7 @@ function countingHeading(approval: ApprovalView, reader: HeadingReader): Heading
   }
   return {
     tone: 'good',
-    label: passedTexts(approval).approved(approval.approvedVersion?.version),
+    label: byRuleText(approval, reader) ?? passedTexts(approval).approved(approval.approvedVersion?.version),
     facts: [...winners, request, validity],
   };
 }
@@ -228,7 +229,12 @@ function requestFact(
   return approvalTexts.requestedBy(name);
 }
 
-function approversFact({ state, steps, closedAt }: ApprovalView, reader: HeadingReader, version?: number): Fact {
+const byRuleText = ({ byRule }: ApprovalView, reader: HeadingReader): string | undefined =>
+  byRule && textOf({ text: byRule }, reader);
+
+function approversFact(approval: ApprovalView, reader: HeadingReader, version?: number): Fact {
+  const { state, steps, closedAt, byRule } = approval;
+  if (byRule !== undefined) return byRuleText(approval, reader);
   const people = decisionsIn(steps, 'approve').map(({ by }) => by);
   if (state !== 'approved' || closedAt === undefined || people.length === 0) return undefined;
   const when = isToday(closedAt) ? texts.today : texts.on(formatDate(closedAt));

@@ -3,6 +3,7 @@ import { csvTime } from '../../../../src/base/shared/text/csv';
 import { ask, load, loadContext } from '../api';
 import { type Exported, type ExportProgress, saveCsv } from '../lists/export';
 import { loadPeople, type PeopleNames } from '../people/people';
+import { headingTexts } from '../texts/heading';
 import { spaceTexts as texts } from '../texts/space';
 import type { RowChoices } from './address';
 import { badgeOf, causeOf, peopleIn } from './row-text';
@@ -35,7 +36,7 @@ function cellsOf(row: SpaceRow, people: PeopleNames, siteUrl: string): readonly 
     badgeOf(row, people).label,
     causeOf(row, people),
     String(approved?.version ?? ''),
-    signed?.by.map(people.nameOf).join(', ') ?? '',
+    signed?.isByRule ? headingTexts.rule : (signed?.by.map(people.nameOf).join(', ') ?? ''),
     csvTime(signed?.at),
     validUntil === 'never' ? texts.noEndDate : csvTime(validUntil),
     new URL(page.url, siteUrl).href,

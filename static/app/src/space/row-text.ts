@@ -35,9 +35,9 @@ export const peopleIn = ({
   ...[peopleInWait(open), ended?.by, (approved ?? approvedUnnumbered)?.by].flatMap((each) => each ?? []),
 ];
 
-export function badgeOf({ state, open, finalAt, isPassedByVote }: SpaceRow, people: Names): Badge {
+export function badgeOf({ state, open, finalAt, isPassedByVote, isByRule }: SpaceRow, people: Names): Badge {
   const names = state === 'waiting' ? namesOf(open?.waitingFor ?? [], people) : '';
-  const label = passedLabel({ state, finalAt, isPassedByVote }) ?? texts.states[state];
+  const label = passedLabel({ state, finalAt, isPassedByVote, isByRule }) ?? texts.states[state];
   return holdUpBadge(open) ?? { tone: TONES[state], label: names === '' ? label : texts.waitingFor(names) };
 }
 

@@ -4,6 +4,7 @@ import { DAY_MS } from '../../../../src/base/shared/durations';
 import { openTab } from '../api';
 import { joined, namesOf } from '../lists/names';
 import { type PeopleNames, usePeople } from '../people/people';
+import { headingTexts } from '../texts/heading';
 import { spaceTexts as texts } from '../texts/space';
 import { formatDate } from '../ui/dates';
 import { dateFormat } from '../ui/locale';
@@ -71,7 +72,9 @@ function VersionCell({ row, people }: { row: SpaceRow; people: PeopleNames }): R
   return (
     <>
       {approved ? <OutsideLink label={texts.version(approved.version)} url={approved.url} /> : texts.unknownVersion}
-      <p className="subtle">{joined(namesOf(signed.by, people), formatDate(signed.at))}</p>
+      <p className="subtle">
+        {joined(signed.isByRule ? headingTexts.byRule : namesOf(signed.by, people), formatDate(signed.at))}
+      </p>
     </>
   );
 }

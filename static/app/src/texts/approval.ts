@@ -49,8 +49,8 @@ export const approvalTexts = {
   actionFailed: 'Action failed',
   tryAgain: 'Try again',
   reply: (name: string, note: string) => `${name} submitted again: “${note}”`,
-  outdatedHint: (mayRestart: boolean) =>
-    `${mayRestart ? 'Request' : 'The requester can request'} approval again, or undo the change.`,
+  outdatedHint: (mayRestart: boolean, isByRule: boolean) =>
+    `${mayRestart ? 'Request' : 'The requester can request'} approval again${isByRule ? '' : ', or undo the change'}.`,
 
   buttons: {
     vote: 'Vote',

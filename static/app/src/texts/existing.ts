@@ -39,6 +39,7 @@ export const existingTexts = {
       const spread = days > 10 ? `${Math.ceil(days / 5)} weeks` : `${days} days`;
       return `${plural(pages, '# page goes', '# pages go')} to ${to}${days > 1 ? `, spread over ${spread}` : ''}`;
     },
+    byRule: (count: number) => `${plural(count, '# page is', '# pages are')} approved by rule, without asking anyone.`,
     allNow: (count: number) => plural(count, 'It starts now.', 'They all start now.'),
     schedule: (first: number, last: string) =>
       `${plural(first, 'The first starts', 'The first # start')} now, and the last on ${last}. Due dates follow the starts.`,

@@ -40,6 +40,10 @@ export const headingTexts = {
     notFinal: 'Vote closed, not final yet',
     edited: 'Vote closed, changed since',
   },
+  byRule: 'Approved by rule',
+  byRuleEdited: 'Approved by rule, changed since',
+  /** In a column that otherwise names the people who decided. */
+  rule: 'Rule',
   renews: (when: string) => `Changed, goes to the approvers ${when}`,
   renewsSoon: 'Changed, goes to the approvers soon',
   lapsed: 'The approval is no longer valid',

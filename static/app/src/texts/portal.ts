@@ -5,6 +5,7 @@ export const portalTexts = {
   waitingForTeam: 'Waiting for the service team',
   waitingForYou: 'Waiting for you',
   approved: 'Approved',
+  approvedByRule: 'Approved by rule',
   voteClosed: 'Vote closed',
   rejected: 'Rejected',
   closed: 'Closed without approval',

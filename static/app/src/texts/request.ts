@@ -34,6 +34,7 @@ export const requestTexts = {
   noDefinition: 'Choose a definition.',
   plan: 'Who will be asked',
   onlyStep: 'Approvers',
+  youChooseForLater: 'You choose who approves if the rule stops applying.',
   youChoose: 'You choose who approves.',
   together: 'At the same time as the step above.',
   dueIn: (duration: string) => `Due in ${duration}.`,

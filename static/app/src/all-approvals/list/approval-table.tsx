@@ -10,6 +10,7 @@ import { joined, namesOf } from '../../lists/names';
 import { Avatar } from '../../people/avatar';
 import type { PeopleNames } from '../../people/people';
 import { bulkTexts, allApprovalsTexts as texts } from '../../texts/all-approvals';
+import { headingTexts } from '../../texts/heading';
 import { Menu } from '../../ui/menu';
 import { SelectBox } from '../../ui/selection';
 import { Status } from '../../ui/status';
@@ -40,7 +41,10 @@ export function ApprovalTable({ choices, open, list: { rows, mayReplace }, peopl
     ...(rows.some(isOpen) ? [selectColumn(rows, bulk)] : []),
     { title: titles.subject, short: '', cell: (row) => <SubjectCell row={row} people={people} /> },
     isClosed
-      ? { title: titles.decidedBy, cell: (row) => <DecidersCell row={row} people={people} /> }
+      ? {
+          title: titles.decidedBy,
+          cell: (row) => (row.isByRule ? headingTexts.rule : <DecidersCell row={row} people={people} />),
+        }
       : { title: titles.waitingFor, cell: (row) => <WaitingCell row={row} people={people} /> },
     timeColumn(choices, open),
     {

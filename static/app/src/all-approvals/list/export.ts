@@ -4,6 +4,7 @@ import { ask, type Input, load, loadContext } from '../../api';
 import { type Exported, type ExportProgress, saveCsv } from '../../lists/export';
 import { loadPeople, type PeopleNames } from '../../people/people';
 import { allApprovalsTexts as texts } from '../../texts/all-approvals';
+import { headingTexts } from '../../texts/heading';
 import { type ListChoices, toListInput } from '../address';
 import { approvedValueLines, deciderLines } from './evidence-text';
 import { detailsOf, peopleIn, stateOf } from './row-text';
@@ -63,7 +64,7 @@ function cellsOf(row: ApprovalRow, people: Pick<PeopleNames, 'nameOf'>, siteUrl:
     csvTime(row.startedAt),
     csvTime(open?.dueAt),
     csvTime(closed?.at),
-    named(closed?.by),
+    row.isByRule ? headingTexts.rule : named(closed?.by),
     csvTime(closed?.validUntil),
     new URL(subject.url, siteUrl).href,
     row.approvalId,

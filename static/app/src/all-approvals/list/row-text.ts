@@ -47,12 +47,12 @@ function dayOf(at: number, now: number, date?: string): string {
 }
 
 /** Shows a warning instead of plain "approved" if the approval still counts but no one approved the current content. */
-export const stateOf = ({ state, open, change, finalAt, isPassedByVote }: ApprovalRow): Badge =>
+export const stateOf = ({ state, open, change, finalAt, isPassedByVote, isByRule }: ApprovalRow): Badge =>
   state === 'approved' && change !== undefined
-    ? { tone: 'warning', label: passedLabel({ state: 'edited', isPassedByVote }) ?? texts.edited }
+    ? { tone: 'warning', label: passedLabel({ state: 'edited', isPassedByVote, isByRule }) ?? texts.edited }
     : (holdUpBadge(open) ?? {
         tone: TONES[state],
-        label: passedLabel({ state, finalAt, isPassedByVote }) ?? texts.states[state],
+        label: passedLabel({ state, finalAt, isPassedByVote, isByRule }) ?? texts.states[state],
       });
 
 /** Shows the state, or the due date if that is more informative. */

@@ -68,10 +68,13 @@ export function exportPeriod(
 }
 
 function hiddenCellsOf(row: HiddenApprovalRow): readonly string[] {
-  const { approvalId, definition, outcome, isPassedByVote, startedAt, closedAt } = row;
+  const { approvalId, definition, outcome, isPassedByVote, isByRule, startedAt, closedAt } = row;
   const cells: Partial<Record<(typeof csv.columns)[number], string>> = {
     Definition: definition.name,
-    State: outcome === undefined ? texts.open : (passedLabel({ state: outcome, isPassedByVote }) ?? states[outcome]),
+    State:
+      outcome === undefined
+        ? texts.open
+        : (passedLabel({ state: outcome, isPassedByVote, isByRule }) ?? states[outcome]),
     Details: texts.hiddenDetails,
     'Started at (UTC)': csvTime(startedAt),
     'Closed at (UTC)': csvTime(closedAt),

@@ -4,6 +4,7 @@ import { isUnnamedStep } from '../../../../../src/base/shared/steps/step-names';
 import { peopleInDryRun } from '../../approval/approvals';
 import { DryRunProblems } from '../../approval/dry-run';
 import { peopleIn, textOf } from '../../approval/history-text';
+import { RuleNote } from '../../approval/rule-note';
 import { ExcludedPeople } from '../../approval/step-lists';
 import { numbered } from '../../approval/steps';
 import { type PeopleNames, usePeople } from '../../people/people';
@@ -55,14 +56,19 @@ function Plan({ request }: Props): ReactElement {
   const { draft, run } = request;
   const planned = run?.steps ?? [];
   const conditions = planned.flatMap(({ condition: text = [] }) => peopleIn({ text }));
-  const people = usePeople([...peopleInDryRun({ steps: planned }), ...conditions]);
+  const people = usePeople([...peopleInDryRun({ steps: planned, rule: run?.rule }), ...conditions]);
   const steps: readonly Pick<PlannedStep, 'name' | 'isChosen'>[] =
     planned.length > 0 ? planned : (draft.definition?.steps ?? []);
+  // Chosen people are still needed, for a new request if the rule stops applying.
+  const isByRule = run?.rule?.applies === true;
+  const youChoose = isByRule ? texts.youChooseForLater : texts.youChoose;
+  const shown = numbered(steps).filter(({ item }) => item.isChosen || !isByRule);
   return (
     <>
       {run && <DryRunProblems run={run} />}
+      <RuleNote rule={run?.rule} people={people} />
       <ol className={styles.plan} aria-label={texts.plan}>
-        {numbered(steps).map(({ number, item: { name, isChosen } }) => {
+        {shown.map(({ number, item: { name, isChosen } }) => {
           const index = number - 1;
           const label = steps.length === 1 && isUnnamedStep(name) ? texts.onlyStep : name;
           const step = planned[index];
@@ -72,12 +78,7 @@ function Plan({ request }: Props): ReactElement {
             <li key={number}>
               <span aria-hidden="true">{number}</span>
               {isChosen ? (
-                <ApproversField
-                  request={request}
-                  step={index}
-                  label={label}
-                  hint={join([texts.youChoose, ...remarks])}
-                />
+                <ApproversField request={request} step={index} label={label} hint={join([youChoose, ...remarks])} />
               ) : (
                 <div className="field">
                   <span className="label">{label}</span>

@@ -18,6 +18,7 @@ type Props = { pages: readonly PreviewedPage[]; perDay: number | undefined };
 /** Says who gets how many requests in the first step, and when the last one starts. */
 export function Plan({ pages, perDay }: Props): ReactElement {
   const counts = tally(pages.flatMap(({ approvers }) => approvers));
+  const byRule = pages.filter(({ isByRule }) => isByRule).length;
   const shown = counts.slice(0, MAX_PEOPLE);
   const most = shown[0]?.[1] ?? 1;
   const people = usePeople(shown.map(([id]) => id));
@@ -30,6 +31,7 @@ export function Plan({ pages, perDay }: Props): ReactElement {
           {days === 1 && texts.allNow(pages.length)}
           {days > 1 && perDay && texts.schedule(perDay, formatDate(weekdaysAfter(Date.now(), days - 1)))}
         </p>
+        {byRule > 0 && <p className="secondary">{texts.byRule(byRule)}</p>}
       </div>
       <ul className={styles.shares}>
         {shown.map(([id, count]) => (
