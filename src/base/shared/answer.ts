@@ -45,7 +45,7 @@ export function refusedFor(faults: readonly InputIssue[]): Extract<Answer<never>
 export const toSentences = (faults: readonly Fault[]): string =>
   faults.map(({ field, problem }) => `${toLabel(field)} ${problem}.`).join(' ');
 
-export function toLabel(field: string): string {
+function toLabel(field: string): string {
   const words = field
     .replace(/(\w+?)s?\[(\d+)\]/g, (_, list: string, index: string) => `${list} ${Number(index) + 1}`)
     .replace(/\./g, ', ')

@@ -51,6 +51,41 @@ it('keeps the versions that restoring and a renamed space create', async () => {
   expect((await definitions.loadVersion(ID, 3))?.space?.name).toBe('Shop');
 });
 
+it.each(['refreshSpaces', 'refreshValues'] as const)(
+  'keeps the version that %s creates for a new name',
+  async (refresh) => {
+    const named = (name: string): Partial<DefinitionDraft> => ({
+      scope: { type: 'chosen', projects: [name], spaces: [] },
+      startWhen: { op: 'is', fact: 'field:components', values: [name] },
+    });
+    await save(named('OLD'));
+    const vocabulary = {
+      ...NO_VOCABULARY,
+      [refresh]: async (definition: object) => ({ ...definition, ...named('NEW') }),
+    };
+
+    await serviceOn(store, vocabulary)[refresh](ID);
+    await save({ id: ID });
+
+    expect(await definitions.loadVersion(ID, 1)).toMatchObject(named('OLD'));
+    expect(await definitions.loadVersion(ID, 2)).toMatchObject(named('NEW'));
+  },
+);
+
+it('adds looked-up IDs to the kept version, and leaves its audit entry alone', async () => {
+  const scope = { type: 'chosen', projects: ['SHOP'], spaces: [] } as const;
+  await save({ scope });
+  const logged = new Map(store.all('audit'));
+  const withIds = { ...scope, projectIds: { SHOP: '1' } };
+  const refreshSpaces = async <T>(definition: T): Promise<T> => ({ ...definition, scope: withIds });
+
+  await serviceOn(store, { ...NO_VOCABULARY, refreshSpaces }).refreshSpaces(ID);
+  expect(store.all('audit')).toEqual(logged);
+  await save({ id: ID });
+
+  expect((await definitions.loadVersion(ID, 1))?.scope).toEqual(withIds);
+});
+
 it('finds the current version of a definition from before, and keeps it at the next save', async () => {
   await save({ name: 'One' });
   await save({ id: ID, name: 'Two' });

@@ -42,7 +42,7 @@ export const definitionSettings = ({
 export function stepSettings(step: StepDefinition, hasCalendar: boolean): Settings {
   const { together, asks, instead, outsiders, quorum, vote, allow, comment, exclude, when, deadline, delivery } = step;
   return {
-    Order: [together ? 'At the same time' : 'After the step above'],
+    Order: together ? ['At the same time as the step above'] : undefined,
     Approvers: approverWords(asks),
     'If no one is left, ask': instead && approverWords(instead),
     'Approvers without access, at': outsiders && listWords(outsiders.domains.map((domain) => [domain])),

@@ -19,8 +19,7 @@ export const versionTexts = {
     what: 'the version',
     title: (name: string, version: number) => `${name}, version ${version}`,
     isLatest: 'This is the latest version.',
-    isEarlier: (latest: number) =>
-      `The latest version is ${latest}. Approvals keep the version that they started with.`,
+    isEarlier: (latest: number) => `The latest version is ${latest}.`,
     export: 'Export as JSON',
     notExported: 'Couldn’t export the version',
   },

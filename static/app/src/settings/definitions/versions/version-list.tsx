@@ -15,7 +15,7 @@ import styles from './versions.module.css';
 
 type Props = { id: string; back: Back; open: (version: number) => void };
 
-const MAX_UNFOLDED_CHANGES = 6;
+const MAX_UNFOLDED_CHANGES = 12;
 
 /** Lists who saved a definition, when, and what they changed. */
 export function VersionList({ id, back, open }: Props): ReactElement {
