@@ -20,7 +20,7 @@ export type PasteTarget = Vocabulary & { table: TableForm; roles: readonly Named
 /** The people and groups that have each name or email address. */
 export type FoundNames = ReadonlyMap<string, readonly NamedApprover[]>;
 
-export type Pasted = { table: TableForm; summary: string; problems: readonly string[] };
+type Pasted = { table: TableForm; summary: string; problems: readonly string[] };
 
 /** Returns the names to look up, or refuses the text as a whole. */
 export function namesInPaste(text: string, target: PasteTarget): Result<readonly string[], string> {

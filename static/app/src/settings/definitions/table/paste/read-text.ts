@@ -14,7 +14,7 @@ export type Vocabulary = { field: string; listed?: readonly string[] };
 export type PastedRow = { number: number; value: string; approvers: string };
 
 /** `headingRows` counts the row with the columns' titles and those above it. */
-export type PastedText = { rows: readonly PastedRow[]; headingRows: number };
+type PastedText = { rows: readonly PastedRow[]; headingRows: number };
 
 type Cells = readonly string[];
 type Line = { number: number; cells: Cells };
