@@ -27,32 +27,48 @@ export const isMember = (editor: Editor): editor is Person => editor !== 'app' &
 
 /**
  * The kinds of edit: of the title, of a page's text without notifying watchers, of white space, of a custom field, of
- * an attached file, and of a number that no definition names. `small` and `large` add a sum to the field Amount. Each flips
- * one bit of the content, so a second edit of a kind goes back.
+ * an attached file, and of a number that no definition names. `small`, `large`, and `huge` add a sum to the field Amount.
+ * Each flips one bit of the content, so a second edit of a kind goes back.
  */
-export const EDITS = { title: 1, minor: 2, spaces: 4, field: 8, file: 16, number: 32, small: 64, large: 128 } as const;
+export const EDITS = {
+  title: 1,
+  minor: 2,
+  spaces: 4,
+  field: 8,
+  file: 16,
+  number: 32,
+  small: 64,
+  large: 128,
+  huge: 256,
+} as const;
 export type EditKind = keyof typeof EDITS;
 export type Content = number;
 
 /** The title says whether the order is small or large. */
 export const sizeOf = (content: Content): 'small' | 'large' => (content & EDITS.title ? 'large' : 'small');
 
+export const SMALL_AMOUNT = 300;
 export const LARGE_AMOUNT = 5_000;
+
+/** The amount from which a step with each condition is asked. */
+export const THRESHOLDS = { 'large-amount': LARGE_AMOUNT, 'huge-amount': 25_000 } as const;
 
 /** The field Amount, which is empty at first. */
 export function amountOf(content: Content): number | undefined {
-  const sum = (content & EDITS.small ? 500 : 0) + (content & EDITS.large ? LARGE_AMOUNT : 0);
+  const partFor = (kind: EditKind, amount: number) => (content & EDITS[kind] ? amount : 0);
+  const sum =
+    partFor('small', SMALL_AMOUNT) + partFor('large', LARGE_AMOUNT) + partFor('huge', THRESHOLDS['huge-amount']);
   return sum === 0 ? undefined : sum;
 }
 
-export function amountSizeOf(content: Content): 'empty' | 'small' | 'large' {
+export function amountSizeOf(content: Content, threshold: number = LARGE_AMOUNT): 'empty' | 'small' | 'large' {
   const amount = amountOf(content);
   if (amount === undefined) return 'empty';
-  return amount < LARGE_AMOUNT ? 'small' : 'large';
+  return amount < threshold ? 'small' : 'large';
 }
 
 /** The values of the field Department, which can have several. Each is a bit of the content. No table lists Legal. */
-const DEPARTMENTS = { Sales: 256, Marketing: 512, Support: 1_024, Legal: 2_048 } as const;
+const DEPARTMENTS = { Sales: 512, Marketing: 1_024, Support: 2_048, Legal: 4_096 } as const;
 const ALL_DEPARTMENTS = Object.keys(DEPARTMENTS) as Department[];
 export type Department = keyof typeof DEPARTMENTS;
 /** A table takes an empty field for a value of its own. */

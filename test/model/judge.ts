@@ -140,8 +140,8 @@ function faultOfAmount({ setup, before, memory, action }: Scene, n: number): Fau
     const former = before.approvals[n]?.steps[index];
     const fault =
       former && hasLeft(former, step)
-        ? faultOfLeaving(memory, former, isUndoIn(action, n, index))
-        : !isHeldUp(setup, memory, approval) && faultOfStaying(memory, approval, step);
+        ? faultOfLeaving(stepSetupOf(setup, step), memory, former, isUndoIn(action, n, index))
+        : !isHeldUp(setup, memory, approval) && faultOfStaying(stepSetupOf(setup, step), memory, approval, step);
     if (fault) return fault;
   }
   return undefined;

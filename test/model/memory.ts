@@ -19,7 +19,7 @@ import {
 } from './company';
 import { type Actor, countsIn, type Request } from './rights';
 import type { Told } from './series';
-import { followsEditors, type Setup, type StepSetup } from './setups';
+import { followsEditors, type Setup, type StepSetup, thresholdOf } from './setups';
 import type { WithEditors } from './step';
 import { type Answer, fails, isConsent, isReachable, passes, type Seat, type Step } from './step';
 import type { Outcome, Switch } from './story';
@@ -177,8 +177,12 @@ export const lacksAccess = ({ on }: Memory, who: Person): boolean =>
 export const isInScope = ({ scope }: Setup, { space }: Memory): boolean => (scope ?? space) === space;
 export const isOpenToOutsiders = (setup: Setup, memory: Memory): boolean =>
   !memory.on.includes('secure') && isInScope(setup, memory);
-export const isNeeded = ({ when }: StepSetup, { content }: Memory): boolean =>
-  when === 'large-amount' ? amountSizeOf(content) !== 'small' : when === undefined || when === sizeOf(content);
+
+export function isNeeded(defined: StepSetup, { content }: Memory): boolean {
+  const [{ when }, threshold] = [defined, thresholdOf(defined)];
+  return threshold ? amountSizeOf(content, threshold) !== 'small' : when === undefined || when === sizeOf(content);
+}
+
 /** Either wording of the rule means the same, because an empty amount is no evidence. */
 export const isRuleTrue = ({ approveWhen }: Setup, { content }: Memory): boolean =>
   approveWhen !== undefined && amountSizeOf(content) === 'small';

@@ -1,5 +1,5 @@
 /** The definitions that are explored. */
-import type { Department, EditKind, INVOLVED, Person, Space } from './company';
+import { type Department, type EditKind, type INVOLVED, type Person, type Space, THRESHOLDS } from './company';
 import type { Action } from './story';
 
 export type Rule =
@@ -32,7 +32,7 @@ export type StepSetup = {
   readonly forbids?: readonly ('request-changes' | 'abstain')[];
   readonly together?: boolean;
   /** The step's condition, which tests the title or the field Amount. */
-  readonly when?: 'small' | 'large' | 'large-amount';
+  readonly when?: 'small' | 'large' | keyof typeof THRESHOLDS;
   readonly deadline?: {
     readonly after: number;
     readonly does: 'approve' | 'reject' | 'expire' | 'wait';
@@ -96,6 +96,10 @@ export type Setup = {
   /** Who tries to give a seat to whom, instead of the usual attempts. */
   readonly gifts?: readonly (readonly [by: Person, to: Person])[];
 };
+
+/** Undefined unless the step tests the amount. */
+export const thresholdOf = ({ when }: StepSetup): number | undefined =>
+  when === 'large-amount' || when === 'huge-amount' ? THRESHOLDS[when] : undefined;
 
 export const followsEditors = ({ isPage, versions, renewsAfterEdit }: Setup): boolean =>
   versions !== undefined || (isPage === true && renewsAfterEdit === true);

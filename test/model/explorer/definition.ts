@@ -12,7 +12,7 @@ import { directDefinition } from '../../../src/approvals/core/direct';
 import { toAccountId, toDefinitionId } from '../../../src/base/shared/brand';
 import { officeHoursIn } from '../../../src/base/time/office-hours';
 import * as build from '../../support/builders';
-import { LARGE_AMOUNT, OWNER, type Person, type Space } from '../company';
+import { LARGE_AMOUNT, OWNER, type Person, type Space, THRESHOLDS } from '../company';
 import type { Rule, Setup, StepSetup } from '../setups';
 
 export const SPACE_IDS: Record<Space, string> = { HOME: '1', OTHER: '2' };
@@ -62,9 +62,9 @@ function quorumOf({ quorum, fail }: StepSetup): Quorum {
 const OPTIONS = ['First', 'Second', 'Neither'].map((name) => ({ name, rejects: name === 'Neither' }));
 
 const conditionOf = (when: NonNullable<StepSetup['when']>): StepDefinition['when'] =>
-  when === 'large-amount'
-    ? { op: 'at-least', fact: `field:${AMOUNT_FIELD}`, value: LARGE_AMOUNT }
-    : { op: 'is', fact: 'field:summary', values: [when] };
+  when === 'small' || when === 'large'
+    ? { op: 'is', fact: 'field:summary', values: [when] }
+    : { op: 'at-least', fact: `field:${AMOUNT_FIELD}`, value: THRESHOLDS[when] };
 
 const RULES: Record<NonNullable<Setup['approveWhen']>, Terms['approveWhen']> = {
   below: { op: 'below', fact: `field:${AMOUNT_FIELD}`, value: LARGE_AMOUNT },

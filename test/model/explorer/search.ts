@@ -154,7 +154,9 @@ export function* search(setup: Played & Limits, options: Search): Generator<Find
   }
 
   const empty: Node = { world: beginning, memory: emptyMemory(setup) };
-  let frontier = yield* setup.draft ? honestWay(empty) : afterOpening(empty);
+  const [opened] = yield* afterOpening(empty);
+  let frontier = opened ? [opened] : [];
+  if (opened && setup.draft) frontier = yield* honestWay(opened);
   for (let level = 1; level <= depth; level += 1) {
     const next: Node[] = [];
     for (let node = frontier.pop(); node; node = frontier.pop()) yield* expand(node, level < depth ? next : undefined);
