@@ -36,8 +36,8 @@ export type ClosedStepStatus = ClosedStep['status'];
 export type StepCloseReason = NonNullable<ClosedStep['because']>;
 export type NoConsentReason = NonNullable<ClosedStep['noConsent']>;
 export type StepClock = NonNullable<OpenStep['clock']>;
-export type StepRow = NonNullable<Step['row']>;
-export type RowValue = StepRow['values'][number];
+export type AppliedRow = NonNullable<Step['row']>;
+export type RowValue = AppliedRow['values'][number];
 export type ExcludedPerson = Step['excluded'][number];
 
 export type Approver = Step['approvers'][number];

@@ -244,6 +244,7 @@ function toStepView(step: Step, index: number, context: StepContext): StepView {
     name: step.name,
     together: step.together,
     state: step.status,
+    isRetired: step.row?.isRetired,
     asks: asksText(step.asks, people === 0 ? undefined : people),
     quorum: quorumText(step.quorum, quorum) + extraApproversText(extraCount),
     approved,

@@ -91,6 +91,8 @@ export type StepView = {
   /** Whether it runs in parallel with the previous step. */
   together: boolean;
   state: Step['status'];
+  /** Set if the step is left out because the value that it was asked for has gone. */
+  isRetired?: true;
   /** Such as `group Finance` or `field Approvers`. */
   asks: string;
   /** Such as `2 of 3 must approve`. */

@@ -105,7 +105,7 @@ const peopleOf = (steps: readonly DryRunStep[]): readonly PersonId[] => [
 ];
 
 function toDryStepView(
-  { step, group, condition, people, cannotOpen = [], excluded, problem, clock }: DryRunStep,
+  { step, group, condition, row, people, cannotOpen = [], excluded, problem, clock }: DryRunStep,
   { where, to }: DeliveryPreview,
   subject: Subject,
 ): DryRunView['steps'][number] {
@@ -117,6 +117,7 @@ function toDryStepView(
     included: step.status !== 'left-out',
     isChosen: needsPeople(step, subject) || undefined,
     condition: condition === undefined ? undefined : splitAtPeople(condition),
+    row,
     terms: { quorum: step.quorum, deadline: step.deadline },
     asks: asksText(step.asks),
     where: step.asks.type === 'external' ? whereExternal : where,

@@ -103,6 +103,8 @@ export type DryRunView = {
     isChosen?: true;
     /** Such as `Only if Amount is at least 5,000. Skipped for now: Amount is 4,800.` */
     condition?: TextWithPeople;
+    /** Why this row of the step's table applies, such as `Department is Sales.` */
+    row?: string;
     /** The quorum and the deadline as set in the definition. */
     terms?: Plain<Pick<StepDefinition, 'quorum' | 'deadline'>>;
     asks: string;

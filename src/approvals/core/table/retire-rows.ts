@@ -41,7 +41,8 @@ function retireInTable(approval: Approval, position: number, facts: SubjectFacts
     (transition, row) => andThen(transition, (current) => retire(current, table, row, at)),
     unchanged,
   );
-  if (!retired.next.steps.every(isPassed)) return retired;
+  const wasAwaited = unneeded.some(({ step }) => step.status !== 'left-out');
+  if (!wasAwaited || !retired.next.steps.every(isPassed)) return retired;
   return andThen(retired, (current) => askAgain(current, table, remaining, at));
 }
 

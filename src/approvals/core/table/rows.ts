@@ -1,14 +1,14 @@
 import { factsOf } from '../../../site/subjects/core/condition';
 import { fieldOf } from '../../../site/subjects/core/fact-fields';
 import type { ApproverSource, StepDefinition } from '../definition';
-import type { Step, StepRow } from '../model';
+import type { AppliedRow, Step } from '../model';
 
 /**
  * A definition's step can take its approvers from a table. An approval doesn't store that table. It has an ordinary step
  * for each row that applies, whose `row` notes the values that it covers. Together, they are the definition's one step.
  */
 
-export type RowStep = Step & { readonly row: StepRow };
+export type RowStep = Step & { readonly row: AppliedRow };
 export type IndexedRow = { readonly index: number; readonly step: RowStep };
 
 /** The steps that one table has led to, in their order. At least one of them isn't retired. */
@@ -83,5 +83,5 @@ export const withoutRowValues = <S extends Step>(step: S) =>
   (step.row === undefined ? step : { ...step, row: { ...step.row, values: [] } }) as WithoutRowValues<S>;
 
 export type WithoutRowValues<S> = S extends Step
-  ? Omit<S, 'row'> & { readonly row?: Omit<StepRow, 'values'> & { readonly values: readonly never[] } }
+  ? Omit<S, 'row'> & { readonly row?: Omit<AppliedRow, 'values'> & { readonly values: readonly never[] } }
   : never;

@@ -2,12 +2,12 @@ import { list } from '../../../base/shared/format';
 import type { SubjectState } from '../../../site/subjects/core/model';
 import { nameOf } from '../../core/fields/field-text';
 import { readValues } from '../../core/fields/field-values';
-import type { StepRow } from '../../core/model';
+import type { AppliedRow } from '../../core/model';
 import { LAST_ROW } from '../../core/table/labels';
 import { isUnreadable } from '../../core/table/values';
 
 /** Why this row of a table applies: "Department is Sales." Only for readers who can open the subject. */
-export function stepRowText({ fact, values }: StepRow, state: SubjectState): string {
+export function stepRowText({ fact, values }: AppliedRow, state: SubjectState): string {
   const field = readValues([fact], state).map(nameOf).join();
   const named = values.filter(({ name }) => name !== '');
   const listed = named.filter(({ isUnlisted }) => !isUnlisted).map(({ name }) => name);

@@ -27,6 +27,7 @@ export function DryRun({ run }: { run: DryRunView }): ReactElement {
         {(step) => (
           <section aria-label={texts.step(step.name)}>
             {steps.length > 1 && <strong>{step.name}</strong>}
+            {step.included && step.row !== undefined && <p>{step.row}</p>}
             {step.included ? (
               <PlannedStep step={step} people={people} />
             ) : (

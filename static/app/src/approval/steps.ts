@@ -6,7 +6,8 @@ import type { Badge, Tone } from '../ui/tone';
 export const isFinished = (state: StepView['state']): boolean =>
   !['waiting', 'resolving', 'open', 'returned'].includes(state);
 
-export function progressOf({ state, approved, needed, vote }: StepView): string {
+export function progressOf({ state, isRetired, approved, needed, vote }: StepView): string {
+  if (isRetired) return texts.retired;
   if (state === 'approved' && vote !== undefined) return texts.voteClosed;
   if (state !== 'open') return texts.states[state];
   return (vote === undefined ? texts.approved : texts.voted)(approved, needed);

@@ -156,6 +156,7 @@ export const stepTexts = {
     'left-out': 'Skipped: its condition isn’t met',
   },
   approved: (count: number, needed: number) => `${count} of ${needed} approved`,
+  retired: 'Skipped: its value was removed',
   voteClosed: 'Vote closed',
   voted: (count: number, needed: number) => `${count} of ${needed} voted`,
   asks: (asks: string, quorum: string) => `Asks ${asks}; ${quorum}.`,

@@ -274,6 +274,12 @@ describe('a table with a condition', () => {
     expect(story.edit(['IT'], amount('9000')).approval().missingSteps).toEqual([1]);
   });
 
+  it('asks no row again if a value goes in the edit that makes it leave', () => {
+    const story = purchase([cfo(), large], ['Sales', 'Legal']).decide(FINN).edit(['Sales'], amount('40'));
+
+    expect(story.approval().status).toBe('approved');
+  });
+
   it('leaves with all its rows, also a later one, if it was asked for an empty amount', () => {
     const story = purchase([large, cfo()], ['Sales']).edit(['Sales', 'Legal']).edit(['Sales', 'Legal'], amount('40'));
 
