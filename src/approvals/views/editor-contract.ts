@@ -66,7 +66,8 @@ export type GalleryItem = {
   title: string;
   about: string;
   /** The paths of fields that still have to be filled in, each with a prompt. */
-  blanks: readonly { field: string; choose: string }[];
+  /** `copies` are the other paths that take the same answer. A proposed value isn't empty, but should be checked. */
+  blanks: readonly { field: string; copies?: readonly string[]; choose: string; isProposed?: true }[];
   form: DefinitionForm;
 };
 

@@ -27,6 +27,9 @@ describe('“If no one is left, ask…”', () => {
     );
     expect(await story.decide('ben', 'approve', { place })).toMatchObject({ ok: false });
     expect(accepted(await story.decide('cleo', 'approve', { place })).state).toBe('approved');
+
+    expect(accepted(await story.withdraw('cleo', place)).state).toBe('pending');
+    expect(await story.decide('ben', 'approve', { place })).toMatchObject({ ok: false });
   });
 
   it('asks Cleo once the only approver has edited the work item', async () => {

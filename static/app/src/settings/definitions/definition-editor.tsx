@@ -8,7 +8,7 @@ import type { Back } from '../../editor/back-link';
 import { useBase } from '../../editor/base';
 import { EditorFrame } from '../../editor/editor-frame';
 import { focusPath } from '../../form/fields';
-import { isBlank, isWithin, type PartFaults } from '../../form/part';
+import type { PartFaults } from '../../form/part';
 import { useSource } from '../../form/source';
 import { scrollToTop } from '../../frame/visible-part';
 import { firstFaultPath } from '../../sentence/first-fault';
@@ -19,6 +19,7 @@ import { Outcome } from '../../ui/feedback';
 import { Menu } from '../../ui/menu';
 import { TextAreaField } from '../../ui/text-area-field';
 import { unlessUnfinished } from '../../ui/unfinished';
+import { BlankList } from './blank-list';
 import { DefinitionForm } from './definition-form';
 import styles from './definitions.module.css';
 import { type EditorState, useEditor } from './editor-state';
@@ -68,7 +69,7 @@ export function DefinitionEditor(props: Props): ReactElement {
   const { saved, initial, blanks = [], isImport, missing = [], back, onSaved } = props;
   const [base, rebase] = useBase(initial, ({ id }: DefinitionView) => onSaved(id));
   const stored = base.stored ?? saved;
-  const editor = useEditor(base.draft, stored === undefined);
+  const editor = useEditor(base.draft, stored === undefined, blanks);
   const { api } = useSource();
   const save = useChange(`${api}/save`, {
     done: ({ form: { name } }) => texts.saved(name),
@@ -86,9 +87,6 @@ export function DefinitionEditor(props: Props): ReactElement {
     form,
     { saved: stored && base.draft, imported: isImport ? initial : undefined },
     check.data,
-  );
-  const open = blanks.filter(
-    ({ field }) => isBlank(form, field) && !faults.some((fault) => isWithin(field, fault.field)),
   );
 
   /** Focuses a field. If the JSON can't be parsed, focuses the JSON instead, because it has to be fixed first. */
@@ -182,16 +180,7 @@ export function DefinitionEditor(props: Props): ReactElement {
       <Outcome change={check} retry={runCheck} what={texts.notChecked} />
       <FaultList faults={faults} showsPaths={isJson} goTo={goTo} />
       <FieldWarnings warnings={[...missing.map((each) => ({ id: each.kind, text: missingText(each) })), ...warnings]} />
-      {open.length === 0 ? null : (
-        <p className={styles.blanks}>
-          <strong>{texts.blanks}</strong>
-          {open.map(({ field, choose }) => (
-            <button key={field} type="button" className="link" onClick={() => goTo(field)}>
-              {choose}
-            </button>
-          ))}
-        </p>
-      )}
+      <BlankList blanks={blanks} example={initial} editor={editor} goTo={goTo} />
       <div className={styles.panes}>
         {isTesting ? <TestRun editor={editor} /> : null}
         <div className={styles.form}>

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { isSame, type PartFaults, remainingFaults } from '../../form/part';
 import type { Opening } from '../../sentence/setting';
+import { type Blank, withCopies } from './blanks';
 import { type EditorDraft, openDraft, withForm } from './draft';
 import type { Form } from './form';
 import { readJson, writeJson } from './read-json';
@@ -28,7 +29,7 @@ export type EditorState = Opening & {
 };
 
 /** Holds the draft that the form and the JSON view share. It is unsaved while it differs from `base`. */
-export function useEditor(base: Form, isNew: boolean): EditorState {
+export function useEditor(base: Form, isNew: boolean, blanks: readonly Blank[] = []): EditorState {
   const [state, setState] = useState<State>({ draft: openDraft(base), faults: [] });
   const [target, setTarget] = useState(isNew ? { path: 'name' } : undefined);
   const { draft, faults, text } = state;
@@ -52,7 +53,7 @@ export function useEditor(base: Form, isNew: boolean): EditorState {
     json: text?.json ?? writeJson(draft.form),
     setFaults: (found: PartFaults) => setState((present) => ({ ...present, faults: found })),
     setDraft: (next: EditorDraft) => setDraft(next),
-    setForm: (form: Form) => setDraft(withForm(draft, form)),
+    setForm: (form: Form) => setDraft(withForm(draft, withCopies(draft.form, form, blanks))),
     setJson(json: string) {
       const result = readJson(json);
       if (result.ok) setDraft(withForm(draft, result.value), json);

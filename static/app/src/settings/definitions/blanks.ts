@@ -1,0 +1,30 @@
+import type { GalleryItem } from '../../../../../src/app/contract';
+import { isBlank, isSame, valueAt } from '../../form/part';
+import type { Form } from './form';
+
+/** What an example asks the admin for. */
+export type Blank = GalleryItem['blanks'][number];
+
+/** The first of the blank's places that is still empty. */
+export const emptyPlaceOf = (form: Form, { field, copies = [] }: Blank): string | undefined =>
+  [field, ...copies].find((path) => isBlank(form, path));
+
+/** Repeats a changed answer in the blank's other places, unless the admin has put something else there. */
+export function withCopies(before: Form, after: Form, blanks: readonly Blank[]): Form {
+  // A path leads to another step once steps are added, removed, or moved.
+  const namesOf = ({ steps }: Form): readonly string[] => steps.map(({ name }) => name);
+  if (!isSame(namesOf(before), namesOf(after))) return after;
+  return blanks.reduce((form, { field, copies = [] }) => {
+    const [former, answer] = [valueAt(before, field), valueAt(after, field)];
+    if (former === undefined || answer === undefined || isSame(former, answer)) return form;
+    const followers = copies.filter((path) => isSame(valueAt(after, path), former));
+    return followers.reduce((copy, path) => withValueAt(copy, path, answer), form);
+  }, after);
+}
+
+function withValueAt(form: Form, path: string, value: unknown): Form {
+  const copy = structuredClone(form);
+  const lastDot = path.lastIndexOf('.');
+  Object.assign(Object(valueAt(copy, path.slice(0, lastDot))), { [path.slice(lastDot + 1)]: value });
+  return copy;
+}
