@@ -61,7 +61,15 @@ function requestTypeField({ siteUrl, store }: ServiceFieldDeps): Field {
         self: `${siteUrl}/rest/servicedeskapi/request/${item.id}`,
         web: `${siteUrl}/servicedesk/customer/portal/1/${item.key}`,
       },
-      requestType: { id: type.id, name: type.name, description: '', serviceDeskId: '1', portalId: '1', groupIds: [] },
+      requestType: {
+        id: type.id,
+        _links: { self: `${siteUrl}/rest/servicedeskapi/servicedesk/1/requesttype/${type.id}` },
+        name: type.name,
+        description: '',
+        serviceDeskId: '1',
+        portalId: '1',
+        groupIds: [],
+      },
       currentStatus: {
         status: item.status,
         statusCategory: statusNamed(item.status).category.toUpperCase(),

@@ -44,6 +44,11 @@ it('names its rows to colleagues, but not to a channel, a customer, an external 
   const place = { kind: 'work-item', id } as const;
   await story.editItem(id, PEOPLE.ada.accountId, { components: [PAYMENTS, SEARCH] });
 
+  const definition = { name: 'Order', scope, steps: [budget] };
+  expect(accepted(await story.admin('definitions/dry-run', { definition, subject: place })).steps).toMatchObject([
+    { name: 'Budget (Payments)', row: 'Components is Payments.' },
+    { name: 'Budget (Search)', row: 'Components is Search.' },
+  ]);
   const started = await story.start('Order', { place });
   await story.settle(1);
   expect(started.steps.map(({ name }) => name)).toEqual(['Budget (Payments)', 'Budget (Search)', 'Supplier']);
