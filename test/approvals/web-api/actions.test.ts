@@ -37,6 +37,7 @@ it('starts an approval as the person whose connection the rule uses', async () =
     verdict: 'pending',
     outdated: false,
     changed: false,
+    byRule: false,
   });
   expect(await approvals.load(toApprovalId(idIn(answer)))).toMatchObject({
     state: { requester: RITA, id: idIn(answer) },

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { AMOUNT } from '../../../sandbox/world/definitions';
 import { openApi } from '../../support/api-client';
-import { openFieldStory } from '../../support/field-story';
-import { wordsOf } from '../../support/slack-reading';
+import { not, openFieldStory } from '../../support/field-story';
+import { actionsOf, wordsOf } from '../../support/slack-reading';
 import { accepted, PEOPLE, RELEASES, SHOP_1, step } from '../../support/story';
 import { addWebhook, eventsAt } from '../../support/webhooks';
 
@@ -83,7 +83,8 @@ describe('a purchase that needs no approval below 500', () => {
     await story.setAmount(4_000);
     expect(await story.finish()).toContain('is outdated: the rule that approved it no longer applies');
     await story.settle(5);
-    expect(story.words('cleo').at(-1)).toMatch(/no longer applies.*4,000 \(was 300 when approved\).*Request again/s);
+    expect(story.words('cleo').at(-1)).toMatch(/no longer applies.*4,000 \(was 300 when approved\)/s);
+    expect(actionsOf(story.message('cleo'))).toContain('request-again');
     expect(labels()).not.toContain('approved');
     expect(story.words('ben')).toEqual([]);
 
@@ -106,6 +107,10 @@ describe('a purchase that needs no approval below 500', () => {
     expect((await story.look(SHOP_1, 'ada')).approvals.map(({ state }) => state)).toEqual(['pending', 'approved']);
     expect(await story.inbox('ben')).toHaveLength(1);
     expect(story.words('cleo').join()).not.toMatch(/by rule|outdated/);
+
+    const isNotUrgent = not({ op: 'is', fact: 'priority', values: ['Hihgest'] });
+    await story.defineByImport('Mistyped', [step(['ben'])], { terms: { approveWhen: isNotUrgent } });
+    expect((await story.start('Mistyped')).state).toBe('pending');
 
     story.gateFor(await story.define('Large', [step(['ben'], { when: { ...SMALL, value: 5 } })]));
     expect(await story.finish()).toMatch(/no step applies to this work item.*“Approve without asking if…”/);

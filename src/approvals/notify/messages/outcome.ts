@@ -107,7 +107,10 @@ function changesForRequester({ approval, row, isEmail = false }: MessageSource):
 function voidOutcome(source: MessageSource, approval: ClosedApproval, reason: VoidReason): ApprovalMessage {
   const reader = source.row.recipient;
   const { validUntil: at } = approval;
-  const validity = reason === 'lapsed' && at !== undefined ? [phrase`The approval was valid until ${{ at }}.`] : [];
+  // A renewal by rule sends no message, so this may be the requester's latest one.
+  const renewed = approval.byRule && approval.listing?.isRenewed ? ' A newer one replaced it.' : '';
+  const validity =
+    reason === 'lapsed' && at !== undefined ? [phrase`The approval was valid until ${{ at }}.${renewed}`] : [];
   const votes = decisiveSteps(approval).filter(({ winner }) => winner !== undefined);
   return {
     ...say(source, 'approved', {
