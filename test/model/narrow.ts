@@ -172,6 +172,13 @@ const table = (steps: readonly StepSetup[], more: Partial<Narrow>): Narrow => ({
   ...more,
 });
 
+/** One edit makes its amount small. */
+const LARGE_ORDER = [
+  { do: 'edit', kind: 'small' },
+  { do: 'edit', kind: 'large' },
+  { do: 'start', by: 'rita' },
+] as const;
+
 const rule = (more: Partial<Narrow>): Narrow => ({
   steps: [ben],
   approveWhen: 'below',
@@ -238,6 +245,14 @@ export const PROCESSES = {
     plays: ['start', 'set-department', 'approve', 'edit'],
     depth: 5,
   }),
+  'table-people': table([budget], {
+    departments: [['Sales'], ['Marketing'], ['Support'], ['Sales', 'Support']],
+    plays: ['set-department', 'approve', 'reassign', 'add', 'delegate', 'leave'],
+    gifts: [
+      ['ada', 'tom'],
+      ['ben', 'tom'],
+    ],
+  }),
   'table-renewal': table([budget], {
     validDays: 2,
     renewDaysBefore: 1,
@@ -250,11 +265,7 @@ export const PROCESSES = {
   'rule-objections': rule({
     steps: [either],
     undo: 10,
-    opening: [
-      { do: 'edit', kind: 'small' },
-      { do: 'edit', kind: 'large' },
-      { do: 'start', by: 'rita' },
-    ],
+    opening: LARGE_ORDER,
     edits: ['large'],
     plays: ['start', 'edit', 'approve', 'reject', 'undo', 'cancel', 'wait'],
     depth: 4,
@@ -268,6 +279,22 @@ export const PROCESSES = {
     undo: 10,
     opening: [{ do: 'start', by: 'rita' }],
     plays: ['start', 'edit', 'approve', 'reject', 'request-changes', 'resubmit', 'undo'],
+    depth: 4,
+    most: 2,
+  }),
+  'rule-shelved': rule({
+    steps: [{ ...ben, deadline: { after: 240, does: 'expire' } }],
+    opening: LARGE_ORDER,
+    edits: ['large'],
+    plays: ['start', 'edit', 'reject', 'request-changes', 'wait', 'delete', 'archive'],
+    depth: 4,
+  }),
+  'rule-table': rule({
+    steps: [budget],
+    departments: [['Sales'], ['Support'], ['Sales', 'Support']],
+    opening: [{ do: 'start', by: 'rita' }],
+    edits: ['small'],
+    plays: ['start', 'edit', 'set-department', 'approve', 'request-changes', 'resubmit', 'cancel'],
     depth: 4,
     most: 2,
   }),
@@ -301,6 +328,30 @@ export const PROCESSES = {
   ),
   'instead-of-editor': editedWorkItem({ ...ben, quorum: 'any', fail: undefined, instead: ['cleo'] }, { depth: 3 }),
   'instead-beside-editor': editedWorkItem({ ...ben, instead: ['cleo'] }, { depth: 3 }),
+  'instead-silence': instead(
+    { deadline: silent.deadline },
+    { requester: 'ben', plays: [...DECIDE, 'wait', 'wait-almost', 'restart'], most: 2 },
+  ),
+  'instead-handed-on': instead(
+    {},
+    {
+      requester: 'ben',
+      plays: [...DECIDE, 'add', 'reassign', 'remove'],
+      gifts: [
+        ['ada', 'tom'],
+        ['sam', 'tom'],
+        ['sam', 'ben'],
+      ],
+    },
+  ),
+  'instead-of-page-editor': editedPage(
+    { ...ben, quorum: 'any', fail: undefined, instead: ['tom'] },
+    { versions: [{ by: 'ben' }, { by: 'rita', kind: 'minor' }], depth: 3 },
+  ),
+  'instead-of-decider': instead(
+    {},
+    { steps: [either, { ...ben, excludes: ['requester', 'earlier-deciders'], instead: ['sam'] }], undo: 10, depth: 5 },
+  ),
   'instead-in-table': table([{ ...budget, instead: ['ada'] }], {
     requester: 'ben',
     opening: [{ do: 'start', by: 'ben' }],

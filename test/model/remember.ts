@@ -590,26 +590,32 @@ function followSteps(setup: Setup, memory: Memory, approval: Approval, { action,
   }
 }
 
-/** A step starts over for a new department, with the people of its row. Objections stay. */
+/** A step starts over for a new department. Objections stay. */
 function followDepartments(setup: Setup, memory: Memory, approval: Approval, index: number, now: ShownStep): void {
   const step = at(approval.steps, index);
   const startsOver = step.values !== undefined && hasNewValue(step, now);
+  const { asks: formerPeople } = stepSetupOf(setup, step);
+  const hadLeft = step.values?.length === 0;
   step.values = now.values;
   if (!startsOver) return;
   const defined = definedIn(setup, approval, index);
-  const objecting = step.seats.filter(({ who, answer }) => isObjection(answer) && now.decided.includes(who));
-  for (const seat of objecting) seat.isForOther = !defined.asks.includes(seat.who);
-  clearAnswers(defined, memory, step, { ...now, status: 'open', decided: objecting.map(({ who }) => who) });
-  Object.assign(step, {
-    seats: objecting,
-    assents: undefined,
-    replaced: undefined,
-    spared: undefined,
-    hasInstead: undefined,
-  });
-  if (now.status !== 'waiting')
-    step.seats.push(...definedSeats(defined, memory, step).filter(({ who }) => !seatHeldBy(step, who)));
+  const decided = now.decided.filter((who) => isObjection(seatHeldBy(step, who)?.answer));
+  clearAnswers(defined, memory, step, { ...now, status: 'open', decided });
+  step.assents = undefined;
+  // A step that had left begins anew, as after a restart.
+  if (hadLeft) step.seats = [];
+  if (hadLeft || `${formerPeople}` !== `${defined.asks}`) seatNewRow(defined, memory, step, now);
   beginRound(memory, step, 0);
+}
+
+/** Changing the department gets rid of no objection, and of no one who was added on top. */
+function seatNewRow(defined: Defined, memory: Memory, step: Step, { status }: ShownStep): void {
+  const isOfRow = ({ who }: Seat) => defined.asks.includes(who);
+  step.seats = step.seats.filter((seat) => seat.answer || (seat.kind === 'on-top' && !isOfRow(seat)));
+  for (const seat of step.seats) seat.isForOther = seat.answer && !isOfRow(seat);
+  [step.replaced, step.spared, step.hasInstead] = [undefined, undefined, undefined];
+  if (status === 'waiting' && step.seats.length === 0) return;
+  step.seats.push(...definedSeats(defined, memory, step).filter(({ who }) => !seatHeldBy(step, who)));
 }
 
 type Origin = Pick<
