@@ -46,8 +46,8 @@ it('names its rows to colleagues, but not to a channel, a customer, an external 
 
   const definition = { name: 'Order', scope, steps: [budget] };
   expect(accepted(await story.admin('definitions/dry-run', { definition, subject: place })).steps).toMatchObject([
-    { name: 'Budget (Payments)', row: 'Components is Payments.' },
-    { name: 'Budget (Search)', row: 'Components is Search.' },
+    { name: 'Budget (Payments)', row: 'Component is Payments.' },
+    { name: 'Budget (Search)', row: 'Component is Search.' },
   ]);
   const started = await story.start('Order', { place });
   await story.settle(1);

@@ -8,7 +8,7 @@ import { isUnreadable } from '../../core/table/values';
 
 /** Why this row of a table applies: "Department is Sales." Only for readers who can open the subject. */
 export function stepRowText({ fact, values }: AppliedRow, state: SubjectState): string {
-  const field = readValues([fact], state).map(nameOf).join();
+  const field = fact === 'field:components' ? 'Component' : readValues([fact], state).map(nameOf).join();
   const named = values.filter(({ name }) => name !== '');
   const listed = named.filter(({ isUnlisted }) => !isUnlisted).map(({ name }) => name);
   const unlisted = named.filter(({ isUnlisted }) => isUnlisted).map(({ name }) => `“${name}”`);
