@@ -16,7 +16,7 @@ export const order = (amount?: number) => ({
 });
 
 /** Needs no approval below 500, and otherwise Ada's and Ben's. */
-export const purchase = (more: Partial<Terms> = {}): Definition =>
+const purchase = (more: Partial<Terms> = {}): Definition =>
   definition({ steps: [userStep([ADA, BEN], ALL, 'Manager')], terms: terms({ approveWhen: SMALL, ...more }) });
 
 type Details = Partial<NewApproval> & { readonly at?: Instant; readonly terms?: Partial<Terms> };

@@ -81,9 +81,9 @@ describe('a purchase that needs no approval below 500', () => {
 
     story.sandbox.faults.add([{ at: 'event:avi:jira:updated:issue', kind: 'lost' }]);
     await story.setAmount(4_000);
-    expect(await story.finish()).toContain('is outdated: the rule that approved it no longer applies');
+    expect(await story.finish()).toContain('is outdated: the rule that approved it stopped applying');
     await story.settle(5);
-    expect(story.words('cleo').at(-1)).toMatch(/no longer applies.*4,000 \(was 300 when approved\)/s);
+    expect(story.words('cleo').at(-1)).toMatch(/stopped applying.*4,000 \(was 300 when approved\)/s);
     expect(actionsOf(story.message('cleo'))).toContain('request-again');
     expect(labels()).not.toContain('approved');
     expect(story.words('ben')).toEqual([]);
@@ -102,7 +102,10 @@ describe('a purchase that needs no approval below 500', () => {
     await story.setAmount(300);
     expect(story.words('ben')).toEqual([expect.stringContaining(`${WITH_CONDITION}.`)]);
 
-    await story.setAmount(20_000);
+    // This edit both outdates the approval and meets the start condition anew.
+    await story.labelItem('SHOP-1', CLEO, { remove: 'order' });
+    await story.settle(1);
+    await story.editItem('SHOP-1', CLEO, { labels: ['order'], [AMOUNT]: 20_000 });
     await story.setAmount(30_000);
     expect((await story.look(SHOP_1, 'ada')).approvals.map(({ state }) => state)).toEqual(['pending', 'approved']);
     expect(await story.inbox('ben')).toHaveLength(1);

@@ -115,7 +115,7 @@ export function stepsText({ steps }: Approval, indexes: readonly number[]): stri
   return `${labels.length === 1 ? 'step' : 'steps'} ${list(labels, { serialComma: false })}`;
 }
 
-export const RULE_UNMET = 'the rule that approved it no longer applies';
+export const RULE_UNMET = 'the rule that approved it stopped applying';
 
 /** Names the missing steps that make an approved request outdated. The text is meant to follow a colon. */
 export function missingText(approval: Approval, steps = approval.missingSteps): string | undefined {

@@ -130,7 +130,7 @@ function whyStepsAreMissing(approval: Approval, missingSteps: readonly number[])
 function changeOf(approval: Approval, version = 0): string | undefined {
   const { status, outdatedAt, changed, missingSteps } = approval;
   if (missingSteps !== undefined)
-    return approval.byRule ? 'The rule no longer applies' : whyStepsAreMissing(approval, missingSteps);
+    return approval.byRule ? 'The rule stopped applying' : whyStepsAreMissing(approval, missingSteps);
 
   // If a definition only reports changes, its approval can be about earlier content without being outdated.
   const hasKnownChange = outdatedAt !== undefined || (status === 'approved' && hasChangedSinceDecision(approval));
