@@ -15,10 +15,12 @@ export function usePurchaseFields(): readonly SelectField[] {
   });
 }
 
-/** The option as Jira's API takes it, or null for none. */
+/** The option as Jira's API gives it, or null for none. The stand-in returns the value of Category unchanged. */
 export function optionValue({ options }: SelectField, id: unknown): object | null {
   const option = options.find((each) => each.id === id);
-  return option === undefined ? null : { id: option.id, value: option.name };
+  return option === undefined
+    ? null
+    : { self: `/rest/api/3/customFieldOption/${option.id}`, id: option.id, value: option.name };
 }
 
 export const amountValue = (typed: unknown): number | null => (typed ? Number(typed) : null);
