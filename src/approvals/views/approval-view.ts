@@ -14,9 +14,10 @@ import type { AdminRole, Approval, Approver, ClosedStep, Decision, Step } from '
 import { extraApprovers, tally } from '../core/steps/quorum';
 import { type Seat, seatOf } from '../core/steps/seat';
 import { awayUntil } from '../core/steps/stand-in';
-import { currentApprovers, isUndecided } from '../core/steps/steps';
+import { currentApprovers, isUndecided, listsPeople } from '../core/steps/steps';
 import { countVotes } from '../core/steps/vote';
 import { isRunning } from '../core/steps/waiting';
+import { lacksRow } from '../core/table/rows';
 import { withShownReasons } from '../core/turns/editor-seats';
 import { lacksRequester } from '../core/turns/requester-turns';
 import { editMarkOf, mayVouch } from '../core/turns/vouching';
@@ -245,7 +246,7 @@ function toStepView(step: Step, index: number, context: StepContext): StepView {
     together: step.together,
     state: step.status,
     isRetired: step.row?.isRetired,
-    asks: asksText(step.asks, people === 0 ? undefined : people),
+    asks: people === 0 ? unlistedAsksText(step) : asksText(step.asks, people),
     quorum: quorumText(step.quorum, quorum) + extraApproversText(extraCount),
     approved,
     needed,
@@ -261,6 +262,13 @@ function toStepView(step: Step, index: number, context: StepContext): StepView {
     dueOn: step.status === 'open' ? dueDateOf(context, step.clock?.dueAt) : undefined,
     closedBy,
   };
+}
+
+/** For a step that lists no one who can be asked. */
+function unlistedAsksText(step: Step): string {
+  const { status, asks, instead } = step;
+  const willAskInstead = status === 'waiting' && instead !== undefined && listsPeople(step) && !lacksRow(step);
+  return willAskInstead ? `${asksText(instead)} instead` : asksText(asks);
 }
 
 function needsAnyOne(step: Step): boolean {

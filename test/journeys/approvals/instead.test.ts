@@ -75,6 +75,13 @@ describe('“If no one is left, ask…”', () => {
     expect(tested?.people).toMatchObject([ben, cleo].map(({ accountId }) => ({ id: accountId, isInstead: true })));
   });
 
+  it('is announced by a later step whose only approver has made the request', async () => {
+    const story = await openStory();
+    await story.define('Order', [anyOf('Manager', ['ben']), anyOf('Budget', ['ada'], OR_CLEO)]);
+
+    expect((await story.start('Order')).steps[1]).toMatchObject({ state: 'waiting', asks: '1 person instead' });
+  });
+
   it('is named to the definition’s owner when a step is stuck without it', async () => {
     const story = await openStory();
     await story.define('Order', [anyOf('Manager', ['ben']), anyOf('Budget', ['ada'])]);

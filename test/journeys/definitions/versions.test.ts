@@ -140,7 +140,9 @@ it('lets the admins of a space read the versions of its own definitions only', a
 it('reads many large versions in parts, and leaves none out', async () => {
   const commenting = (text: string) => ({ terms: { onApproved: [{ type: 'comment', text }] } });
   const valuesOf = (nth: number) => Array.from({ length: 20 }, (_, n) => `${nth} ${n} ${'a'.repeat(200)}`);
-  const steps = Array.from({ length: 15 }, (_, n) => step(['ben'], { name: `S${n}`, when: { op: 'contains', fact: 'label', values: valuesOf(n) } }));
+  const steps = Array.from({ length: 15 }, (_, n) =>
+    step(['ben'], { name: `S${n}`, when: { op: 'contains', fact: 'label', values: valuesOf(n) } }),
+  );
   const id = await story.define('Order', [step(['ben'])]);
   for (let version = 2; version <= 13; version += 1) await save(id, steps, commenting(`Text ${version}`));
   await story.settle(1);
