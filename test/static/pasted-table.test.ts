@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { findApprovers } from '../../src/approvals/settings/find-approvers';
 import { toAccountId } from '../../src/base/shared/brand';
-import { NOBODY, type RowApprovers, type TableForm } from '../../static/app/src/settings/definitions/form';
+import { type ApproverTableForm, NOBODY, type RowApprovers } from '../../static/app/src/settings/definitions/form';
 import { approverNames } from '../../static/app/src/settings/definitions/table/named-approvers';
 import { namesInPaste, type PasteTarget, pasteInto } from '../../static/app/src/settings/definitions/table/paste/paste';
 
@@ -37,7 +37,7 @@ const jira: Parameters<typeof findApprovers>[0] = {
 };
 const has = (text: string, word: string): boolean => text.toLowerCase().includes(word.toLowerCase());
 
-const EMPTY: TableForm = { type: 'table', fact: 'field:customfield_1', rows: [], otherwise: NOBODY };
+const EMPTY: ApproverTableForm = { type: 'table', fact: 'field:customfield_1', rows: [], otherwise: NOBODY };
 const TARGET: PasteTarget = {
   table: EMPTY,
   field: 'Department',

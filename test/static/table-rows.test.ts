@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { NOBODY, type TableForm } from '../../static/app/src/settings/definitions/form';
+import { type ApproverTableForm, NOBODY } from '../../static/app/src/settings/definitions/form';
 import {
   valuesWithoutRow,
   withRowFaultsCounted,
   withRowsFor,
 } from '../../static/app/src/settings/definitions/table/rows';
 
-const table: TableForm = {
+const table: ApproverTableForm = {
   type: 'table',
   fact: 'type',
   rows: [{ values: ['bug', 'Task'], asks: NOBODY }],

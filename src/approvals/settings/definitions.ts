@@ -41,7 +41,7 @@ export function createDefinitionCalls(deps: DefinitionCallDeps) {
       access: 'admin',
       input: versionInput,
       async run({ id, version }, author): Promise<Answer<DefinitionView>> {
-        if (version !== undefined) return versions.get(id, version, author);
+        if (version !== undefined) return await versions.get(id, version, author);
         const found = await editing.open(id, author);
         return found === undefined ? GONE : answered(toDefinitionView(found));
       },
@@ -64,7 +64,7 @@ export function createDefinitionCalls(deps: DefinitionCallDeps) {
       access: 'admin',
       input: versionInput,
       async run({ id, version }, author): Promise<Answer<{ fileName: string; json: string }>> {
-        if (version !== undefined) return versions.exportFile(id, version, author);
+        if (version !== undefined) return await versions.exportFile(id, version, author);
         const found = await editing.open(id, author);
         if (found === undefined) return GONE;
         const { wording } = await templates.load();

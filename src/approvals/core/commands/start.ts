@@ -14,7 +14,7 @@ import { readFields } from '../fields/field-values';
 import { type FieldSource, fieldsReadBySteps } from '../fields/fields';
 import type { Approver, PendingApproval, Step } from '../model';
 import type { SpaceRefusal } from '../owning-space';
-import { approveByRule, type RuleInput } from '../rule/approve-by-rule';
+import { approveByRule, type RuleEvidence } from '../rule/approve-by-rule';
 import { hasOneSpace } from '../scope';
 import { type CarriedOver, chosenFor } from '../steps/chosen';
 import { withImpliedExclusions } from '../steps/reporter';
@@ -25,7 +25,7 @@ import { sharingOf } from './sync-sharing';
 
 export type NewApproval = FieldSource &
   AuthorSource &
-  RuleInput &
+  RuleEvidence &
   CarriedOver & {
     readonly id: ApprovalId;
     readonly subject: Subject;

@@ -7,7 +7,7 @@ import { holdsIn } from '../verdict/verdict';
 import { meetsRule } from './evidence';
 import { ruleObstacleFor } from './obstacles';
 
-export type RuleInput = Pick<FieldSource, 'facts'> & {
+export type RuleEvidence = Pick<FieldSource, 'facts'> & {
   /** All approvals of the subject. Without them, the rule is off, because one of them may have been rejected. */
   readonly onSubject?: readonly Approval[];
 };
@@ -15,7 +15,7 @@ export type RuleInput = Pick<FieldSource, 'facts'> & {
 /** Closes the approval as approved by its rule. Undefined if the rule doesn't apply, and people have to decide. */
 export function approveByRule(
   approval: PendingApproval,
-  { facts, onSubject }: RuleInput,
+  { facts, onSubject }: RuleEvidence,
   at: Instant,
 ): ApprovalTransition | undefined {
   if (onSubject === undefined || !meetsRule(approval.terms, facts)) return undefined;

@@ -9,7 +9,7 @@ import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { StoredDefinition } from '../definition-codec';
 import { loadKeptVersions, type VersionRef, versionKeyOf } from '../kept-versions';
 import { type Difference, differencesBetween } from './differences';
-import { type FieldNames, needsFieldNames, toText } from './words';
+import { type NamesByField, needsFieldNames, toText } from './words';
 
 /** Compares kept versions when someone reads the change log, the audit export, or a definition's list of versions. */
 
@@ -18,7 +18,7 @@ export type ChangeDeps = { store: Pick<Store, 'getMany'>; jira: Pick<Jira, 'fetc
 /** `changes` is omitted for the first version that was kept. */
 export type ComparedVersion = { readonly name: string; readonly changes?: readonly ComparedLine[] };
 
-const NO_FIELDS: FieldNames = new Map();
+const NO_FIELDS: NamesByField = new Map();
 
 /** Compares each version with the one before it. A version that wasn't kept is undefined. */
 export async function compareVersions(
@@ -68,7 +68,7 @@ const toVersionRef = ({ record, sequence }: AuditEntry): VersionRef => ({
   version: sequence,
 });
 
-export function toComparedLine({ what, before, after }: Difference, fields: FieldNames): ComparedLine {
+export function toComparedLine({ what, before, after }: Difference, fields: NamesByField): ComparedLine {
   const withIds = isSameJson(toText(before ?? [], fields), toText(after ?? [], fields));
   return {
     what,
@@ -78,7 +78,7 @@ export function toComparedLine({ what, before, after }: Difference, fields: Fiel
 }
 
 /** The log stays readable while Jira is down. It then has the IDs of fields. */
-async function fetchFieldNames(jira: ChangeDeps['jira']): Promise<FieldNames> {
+async function fetchFieldNames(jira: ChangeDeps['jira']): Promise<NamesByField> {
   try {
     return new Map((await jira.fetchFields()).map(({ id, name }) => [id, name]));
   } catch (error) {

@@ -13,10 +13,10 @@ import { fieldOf } from '../../../site/subjects/core/fact-fields';
 type Part = TextWithPeople[number] | { readonly field: string } | { readonly id: string; readonly name: string };
 export type Words = readonly Part[];
 
-export type FieldNames = ReadonlyMap<string, string>;
+export type NamesByField = ReadonlyMap<string, string>;
 
 /** These need no call to Jira, which the admin of a Confluence space may not have. */
-const BUILT_IN_FIELDS: FieldNames = new Map([
+const BUILT_IN_FIELDS: NamesByField = new Map([
   ['summary', 'Summary'],
   ['description', 'Description'],
   ['title', 'Page title'],
@@ -89,7 +89,7 @@ export const needsFieldNames = (words: Words): boolean =>
   words.some((part) => typeof part !== 'string' && 'field' in part && !BUILT_IN_FIELDS.has(part.field));
 
 /** A field that Jira doesn't list reads as its ID. `withIds` tells apart fields or groups that share a name. */
-export function toText(words: Words, fields: FieldNames, { withIds = false } = {}): string | TextWithPeople {
+export function toText(words: Words, fields: NamesByField, { withIds = false } = {}): string | TextWithPeople {
   const parts = words.map((part) => {
     if (typeof part === 'string' || 'person' in part) return part;
     const id = 'field' in part ? part.field : part.id;

@@ -8,21 +8,22 @@ const texts = formTexts.sentence;
 
 const MAX_VALUES = 4;
 
-type Quote = (name: string) => string;
+/** `isWhole` lists all values of a comparison, however many it has. */
+type Wording = { quote: (name: string) => string; isWhole?: boolean };
 
 /** Describes a condition as part of a sentence: `Work type is “Bug” and (Priority is “High” or Label is “vip”)`. */
 export const describeCondition = (
   condition: Condition,
   fields: readonly NamedChoice[],
-  quote: Quote = texts.quoted,
-): string => describe(toGroup(condition, ''), fields, quote, false);
+  wording: Partial<Wording> = {},
+): string => describe(toGroup(condition, ''), fields, { quote: texts.quoted, ...wording }, false);
 
-function describe(node: Node, fields: readonly NamedChoice[], quote: Quote, isNested: boolean): string {
-  if (node.type === 'question') return describeQuestion(node, subjectOf(node.question.fact, fields), quote);
+function describe(node: Node, fields: readonly NamedChoice[], wording: Wording, isNested: boolean): string {
+  if (node.type === 'question') return describeQuestion(node, subjectOf(node.question.fact, fields), wording);
   const { kind, of } = node;
   const hasSeveral = of.length > 1;
   const text = of
-    .map((each) => describe(each, fields, quote, hasSeveral || isNested))
+    .map((each) => describe(each, fields, wording, hasSeveral || isNested))
     .join(kind === 'all' || kind === 'not-all' ? texts.and : texts.or);
   if (kind === 'none' || kind === 'not-all') return texts.not(text);
   return isNested && hasSeveral ? `(${text})` : text;
@@ -32,7 +33,8 @@ function describe(node: Node, fields: readonly NamedChoice[], quote: Quote, isNe
 const subjectOf = (fact: string, fields: readonly NamedChoice[]): string =>
   fact === 'label' ? texts.label : nameOfFact(fact, fields) || '…';
 
-function describeQuestion({ negated, question }: QuestionNode, fact: string, quote: Quote): string {
+function describeQuestion({ negated, question }: QuestionNode, fact: string, { quote, isWhole }: Wording): string {
+  const listValues = (values: readonly string[]): string => texts.either(isWhole ? values : shortened(values));
   if (isApprovalFact(question.fact))
     return texts.approved(fact === formTexts.condition.unknownApproval ? fact : quote(fact), negated);
   switch (question.op) {
@@ -48,9 +50,5 @@ function describeQuestion({ negated, question }: QuestionNode, fact: string, quo
   }
 }
 
-const listValues = (values: readonly string[]): string =>
-  texts.either(
-    values.length > MAX_VALUES + 1
-      ? [...values.slice(0, MAX_VALUES), texts.others(values.length - MAX_VALUES)]
-      : values,
-  );
+const shortened = (values: readonly string[]): readonly string[] =>
+  values.length > MAX_VALUES + 1 ? [...values.slice(0, MAX_VALUES), texts.others(values.length - MAX_VALUES)] : values;

@@ -8,8 +8,8 @@ const texts = formTexts.fields;
 
 export type PartFaults = readonly Fault[];
 
-/** A location in the form. `path` has the same format as a fault's `field`. */
-export type FormLocation = { path: string; faults: PartFaults; people: PeopleNames };
+/** A location in the form. `path` has the same format as a fault's `field`. In a read-only form, no setting opens. */
+export type FormLocation = { path: string; faults: PartFaults; people: PeopleNames; isReadOnly?: true };
 /**
  * A value in the form, with its location and its setter. Every field takes a part, so all changes go to the same draft.
  */

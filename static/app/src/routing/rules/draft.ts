@@ -94,7 +94,7 @@ const MAX_NAME_CHARS = 80;
 
 /** Adds no quotation marks, because texts quote the whole name, and saved names are compared with this one. */
 export const nameAfter = (condition: Condition, fields: readonly NamedChoice[]): string =>
-  describeCondition(condition, fields, (name) => name)
+  describeCondition(condition, fields, { quote: (name) => name })
     .slice(0, MAX_NAME_CHARS)
     .trim();
 

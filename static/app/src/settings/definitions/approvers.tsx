@@ -8,13 +8,13 @@ import { useSource } from '../../form/source';
 import type { SentenceSetting } from '../../sentence/setting';
 import { tableTexts } from '../../texts/approver-table';
 import { definitionTexts } from '../../texts/definitions';
-import { type Approvers, asksAddress, type Form, newApprovers, type StepForm, type TableForm } from './form';
+import { type Approvers, type ApproverTableForm, asksAddress, type Form, newApprovers, type StepForm } from './form';
 import { ManagerField } from './manager';
 import { isOffered, offeredAmong } from './offered';
 import { OutsiderFields } from './outsiders';
 import { TableField } from './table/table-field';
 import { TableView } from './table/table-view';
-import { approverWords } from './words';
+import { approverWords, listerFor } from './words';
 
 const texts = definitionTexts.approvers;
 
@@ -27,7 +27,7 @@ type Props = { part: FormPart<Approvers>; project: string; isAddress: boolean };
 export function useApproverSetting(step: FormPart<StepForm>, form: Form): SentenceSetting {
   const part = member(step, 'asks');
   const { path, value, people } = part;
-  const words = approverWords(value, people.nameOf, useFields().list);
+  const words = approverWords(value, people.nameOf, useFields().list, listerFor(part));
   return {
     path,
     label: texts.label,
@@ -44,7 +44,7 @@ function ApproverFields({ step, form }: { step: FormPart<StepForm>; form: Form }
   const isAddress = asksAddress(part.value, useFields().list) || chosen === 'address';
   const type = isAddress ? 'address' : part.value.type;
 
-  const [dropped, setDropped] = useState<TableForm>();
+  const [dropped, setDropped] = useState<ApproverTableForm>();
 
   function choose(next: { type: typeof type }): void {
     setChosen(next.type);

@@ -1,7 +1,7 @@
 import { type ReactElement, type ReactNode, useState } from 'react';
 import { isWithin, valueAt } from '../../form/part';
 import { definitionTexts } from '../../texts/definitions';
-import { type Blank, emptyPlaceOf } from './blanks';
+import { type BlankView, emptyPlaceOf } from './blanks';
 import styles from './definitions.module.css';
 import type { EditorState } from './editor-state';
 import type { Form } from './form';
@@ -9,7 +9,7 @@ import type { Form } from './form';
 const texts = definitionTexts.editor;
 
 type GoTo = (path: string) => void;
-type Props = { blanks: readonly Blank[]; example: Form; editor: EditorState; goTo: GoTo };
+type Props = { blanks: readonly BlankView[]; example: Form; editor: EditorState; goTo: GoTo };
 type Question = { path: string; text: string };
 
 /** Lists what an example still needs, and then the values that it proposes, until each was opened or changed. */

@@ -3,14 +3,14 @@ import { isBlank, isSame, valueAt } from '../../form/part';
 import type { Form } from './form';
 
 /** What an example asks the admin for. */
-export type Blank = GalleryItem['blanks'][number];
+export type BlankView = GalleryItem['blanks'][number];
 
 /** The first of the blank's places that is still empty. */
-export const emptyPlaceOf = (form: Form, { field, copies = [] }: Blank): string | undefined =>
+export const emptyPlaceOf = (form: Form, { field, copies = [] }: BlankView): string | undefined =>
   [field, ...copies].find((path) => isBlank(form, path));
 
 /** Repeats a changed answer in the blank's other places, unless the admin has put something else there. */
-export function withCopies(before: Form, after: Form, blanks: readonly Blank[]): Form {
+export function withCopies(before: Form, after: Form, blanks: readonly BlankView[]): Form {
   // A path leads to another step once steps are added, removed, or moved.
   const namesOf = ({ steps }: Form): readonly string[] => steps.map(({ name }) => name);
   if (!isSame(namesOf(before), namesOf(after))) return after;

@@ -10,7 +10,7 @@ import type { SentenceSetting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
 import type { Form } from './form';
 import { conditionFields, hasOnlyPages, showsNumbers } from './watching';
-import { shortList } from './words';
+import { listerFor } from './words';
 
 const texts = definitionTexts.details;
 
@@ -36,7 +36,7 @@ export const detailsSetting = (
   path: 'terms.details',
   label: texts.label,
   words:
-    shortList(namesOf([...(part.value.terms.details ?? []), ...conditionFields(part.value)], fields)) ||
+    listerFor(part)(namesOf([...(part.value.terms.details ?? []), ...conditionFields(part.value)], fields)) ||
     (showsNumbers(part.value, source) ? texts.onlyNumbers : texts.none),
   form: <DetailsField part={part} />,
 });

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { isSame, type PartFaults, remainingFaults } from '../../form/part';
 import type { Opening } from '../../sentence/setting';
-import { type Blank, withCopies } from './blanks';
+import { type BlankView, withCopies } from './blanks';
 import { type EditorDraft, openDraft, withForm } from './draft';
 import type { Form } from './form';
 import { readJson, writeJson } from './read-json';
@@ -29,7 +29,7 @@ export type EditorState = Opening & {
 };
 
 /** Holds the draft that the form and the JSON view share. It is unsaved while it differs from `base`. */
-export function useEditor(base: Form, isNew: boolean, blanks: readonly Blank[] = []): EditorState {
+export function useEditor(base: Form, isNew: boolean, blanks: readonly BlankView[] = []): EditorState {
   const [state, setState] = useState<State>({ draft: openDraft(base), faults: [] });
   const [target, setTarget] = useState(isNew ? { path: 'name' } : undefined);
   const { draft, faults, text } = state;

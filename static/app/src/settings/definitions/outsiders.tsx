@@ -12,7 +12,7 @@ import { namesOf } from './details';
 import type { Form, StepForm } from './form';
 import { isOffered } from './offered';
 import { fieldsForOutsiders, watchedIn } from './watching';
-import { shortList } from './words';
+import { listerFor } from './words';
 
 type Props = { part: FormPart<StepForm['outsiders']>; form: Form };
 
@@ -49,7 +49,7 @@ export function useOutsidersOption(step: FormPart<StepForm>, form: Form): Option
     label: texts.name,
     applies: false,
     isSet: part.value !== undefined && !isWithin(open, member(step, 'asks').path),
-    words: part.value ? texts.words(shortList(part.value.domains, 'or')) : texts.name,
+    words: part.value ? texts.words(listerFor(part)(part.value.domains, 'or')) : texts.name,
     form: <OutsiderFields part={part} form={form} />,
     remove: () => part.onChange(undefined),
   };

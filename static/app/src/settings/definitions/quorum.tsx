@@ -13,7 +13,7 @@ import {
   type StepForm,
   withQuorumType,
 } from './form';
-import { quorumWords } from './words';
+import { listerFor, quorumWords } from './words';
 
 const texts = definitionTexts.quorum;
 
@@ -45,7 +45,7 @@ export function quorumSetting(step: FormPart<StepForm>): SentenceSetting {
   return {
     path: part.path,
     label,
-    words: capitalize(quorumWords(value, part.people.nameOf, isVote)),
+    words: capitalize(quorumWords(value, part.people.nameOf, isVote, listerFor(part))),
     form: (
       <>
         <TypeField

@@ -1,12 +1,14 @@
 import type { ReactElement } from 'react';
 import { useFields } from '../../form/choice-fields';
 import { type FormPart, items, member } from '../../form/part';
+import { SourceContext, useSource } from '../../form/source';
 import { usePeople } from '../../people/people';
 import { SentenceCard, SentenceCards } from '../../sentence/cards';
 import { definitionTexts } from '../../texts/definitions';
 import { Loading } from '../../ui/feedback';
 import { useSettled } from '../../ui/settled';
 import { type Form, peopleIn } from './form';
+import { onlyProductIn } from './offered';
 import { StartSentence } from './start-sentence';
 import { DefaultsLine, useStepDefaults } from './step-defaults';
 import { StepSentence } from './step-sentence';
@@ -14,10 +16,26 @@ import { TermsSentence } from './terms-sentence';
 
 /** A definition in the editor's sentences, without any controls. */
 export function ReadOnlyForm({ form }: { form: Form }): ReactElement {
+  const source = { ...useSource(), onlyIn: onlyProductIn(form.scope) };
+  return (
+    <SourceContext.Provider value={source}>
+      <ReadOnlySentences form={form} />
+    </SourceContext.Provider>
+  );
+}
+
+function ReadOnlySentences({ form }: { form: Form }): ReactElement {
   const people = usePeople(peopleIn(form));
   const isReady = useSettled(true, useFields().isLoading || people.isLoading);
   const defaults = useStepDefaults(form);
-  const part: FormPart<Form> = { path: '', value: form, faults: [], people, onChange: () => undefined };
+  const part: FormPart<Form> = {
+    path: '',
+    value: form,
+    faults: [],
+    people,
+    isReadOnly: true,
+    onChange: () => undefined,
+  };
   return (
     <>
       <p className="secondary">{form.description}</p>

@@ -12,7 +12,7 @@ import { definitionTexts } from '../../texts/definitions';
 import { spaceDefinitionTexts } from '../../texts/space-definitions';
 import { SegmentedField } from '../../ui/segmented-field';
 import type { Form, ScopeForm } from './form';
-import { shortList } from './words';
+import { listerFor } from './words';
 
 const texts = definitionTexts.start;
 
@@ -22,7 +22,8 @@ export function StartSentence({ part }: { part: FormPart<Form> }): ReactElement 
   const start: SentenceSetting = {
     path: when.path,
     label: texts.starts,
-    words: when.value === undefined ? texts.byHand : describeCondition(when.value, fields),
+    words:
+      when.value === undefined ? texts.byHand : describeCondition(when.value, fields, { isWhole: part.isReadOnly }),
     form: <StartFields part={when} />,
   };
   const scope = scopeSetting(member(part, 'scope'), useSource());
@@ -45,7 +46,9 @@ function scopeSetting(part: FormPart<ScopeForm>, { api, space }: EditorSource): 
     path,
     label,
     words:
-      value.type === 'global' ? texts.anywhere : shortList([...value.projects, ...value.spaces], 'or') || texts.nowhere,
+      value.type === 'global'
+        ? texts.anywhere
+        : listerFor(part)([...value.projects, ...value.spaces], 'or') || texts.nowhere,
     form: (
       <>
         <TypeField

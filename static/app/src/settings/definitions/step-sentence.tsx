@@ -47,7 +47,7 @@ export function StepSentence({ part, index, form, defaults }: Props): ReactEleme
   const condition = optional(member(part, 'when'), {
     label: texts.conditional,
     create: useNewCondition(),
-    words: (when) => texts.onlyIf(describeCondition(when, fields)),
+    words: (when) => texts.onlyIf(describeCondition(when, fields, { isWhole: part.isReadOnly })),
     form: (when) => (
       <>
         <ConditionField part={when} label={texts.condition(index + 1)} />

@@ -13,7 +13,7 @@ import { SelectField } from '../../ui/field';
 import { ChannelField } from '../slack-setup/channel-field';
 import { ChannelStatus } from './delivery';
 import type { TermsForm } from './form';
-import { shortList } from './words';
+import { listerFor } from './words';
 
 type TellForm = NonNullable<TermsForm['tell']>;
 /** `teamId` is the definition's workspace. Undefined means the site's default one. */
@@ -27,7 +27,7 @@ export const tellOption = (terms: FormPart<TermsForm>): OptionalSetting =>
     words({ people = [], channel }) {
       // The channel comes first, because a long list is cut at its end.
       const channels = channel === undefined ? [] : [spaceDefinitionTexts.channel(channel.name)];
-      return texts.words(shortList([...channels, ...people.map(terms.people.nameOf)]));
+      return texts.words(listerFor(terms)([...channels, ...people.map(terms.people.nameOf)]));
     },
     form: (tell) => <TellFields part={tell} teamId={terms.value.delivery?.workspace} />,
   });

@@ -28,7 +28,7 @@ import {
   watchedIn,
   watchesNumbers,
 } from './watching';
-import { shortList } from './words';
+import { listerFor } from './words';
 
 type ChangesPart = FormPart<TermsForm['changes']>;
 
@@ -63,7 +63,7 @@ export function TermsSentence({ part }: { part: FormPart<Form> }): ReactElement 
   const rule = optional(member(terms, 'approveWhen'), {
     label: texts.approveWhen.label,
     create: useNewCondition(),
-    words: (when) => texts.approveWhen.words(describeCondition(when, fields)),
+    words: (when) => texts.approveWhen.words(describeCondition(when, fields, { isWhole: part.isReadOnly })),
     form: (when) => (
       <>
         <ConditionField part={when} label={texts.approveWhen.condition} />
@@ -93,7 +93,7 @@ function watchedSetting(form: FormPart<Form>, fields: readonly NamedChoice[], so
   return {
     path: part.path,
     label: texts.parts,
-    words: shortList([...names, ...files, ...numbers], 'or') || texts.noParts,
+    words: listerFor(part)([...names, ...files, ...numbers], 'or') || texts.noParts,
     form: <WatchedFields part={part} shown={shown} />,
   };
 }

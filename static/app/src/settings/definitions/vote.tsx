@@ -6,7 +6,7 @@ import { type OptionalSetting, optional } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
 import { TextField } from '../../ui/text-field';
 import { newVote, type StepForm, type VoteForm, withVote } from './form';
-import { shortList } from './words';
+import { listerFor, type NameLister } from './words';
 
 const texts = definitionTexts.vote;
 
@@ -20,13 +20,20 @@ export const voteOption = (step: FormPart<StepForm>): OptionalSetting =>
     {
       label: texts.label,
       create: newVote,
-      words: ({ options }) => texts.words(namesOf(options), namesOf(options.filter(({ rejects }) => rejects))),
+      words: ({ options }) =>
+        texts.words(
+          namesOf(options, listerFor(step)),
+          namesOf(
+            options.filter(({ rejects }) => rejects),
+            listerFor(step),
+          ),
+        ),
       form: (vote) => <VoteFields part={vote} />,
     },
   );
 
-const namesOf = (options: VoteForm['options']): string =>
-  shortList(
+const namesOf = (options: VoteForm['options'], listOf: NameLister): string =>
+  listOf(
     options.flatMap(({ name }) => (name.trim() === '' ? [] : `“${name.trim()}”`)),
     'or',
   );

@@ -2,7 +2,7 @@ import type { DefinitionRow, NamedChoice } from '../../../../../src/app/contract
 import { list } from '../../../../../src/base/shared/format';
 import { formatMinutes } from '../../form/calendar-hours';
 import { nameOfFact, nameOfField } from '../../form/condition';
-import { capitalize } from '../../form/part';
+import { capitalize, type FormLocation } from '../../form/part';
 import type { PeopleNames } from '../../people/people';
 import { definitionTexts } from '../../texts/definitions';
 import { dayOf } from './deadline-form';
@@ -22,7 +22,13 @@ const texts = definitionTexts.words;
 const MAX_NAMES = 5;
 const MAX_LISTED_STEPS = 3;
 
-export const shortList = (names: readonly string[], conjunction: 'and' | 'or' = 'and'): string =>
+export type NameLister = (names: readonly string[], conjunction?: 'and' | 'or') => string;
+
+/** Words may leave out names only if they open a form that has them all. */
+export const listerFor = ({ isReadOnly }: FormLocation): NameLister =>
+  isReadOnly ? (names, conjunction = 'and') => list(names, { conjunction }) : shortList;
+
+const shortList: NameLister = (names, conjunction = 'and') =>
   list(
     names.length > MAX_NAMES ? [...names.slice(0, MAX_NAMES - 1), texts.others(names.length - MAX_NAMES + 1)] : names,
     { conjunction },
@@ -71,12 +77,12 @@ function fewestDeciders(quorum: QuorumForm, people: number): number {
 export const peopleInFlow = ({ flow }: DefinitionRow): readonly string[] =>
   flow.slice(0, MAX_LISTED_STEPS).flatMap(({ asks }) => (asks.type === 'user' ? asks.people.slice(0, MAX_NAMES) : []));
 
-export function approverWords(asks: Approvers, nameOf: NameOf, fields: FieldKinds = []): string {
+export function approverWords(asks: Approvers, nameOf: NameOf, fields: FieldKinds = [], listOf = shortList): string {
   switch (asks.type) {
     case 'user':
-      return shortList(asks.people.map(nameOf)) || texts.nobody;
+      return listOf(asks.people.map(nameOf)) || texts.nobody;
     case 'group':
-      return texts.groups(shortList(asks.groups.map(({ name }) => name)), asks.groups.length);
+      return texts.groups(listOf(asks.groups.map(({ name }) => name)), asks.groups.length);
     case 'field':
       return (asksAddress(asks, fields) ? texts.address : texts.field)(asks.field.name);
     case 'role':
@@ -84,7 +90,7 @@ export function approverWords(asks: Approvers, nameOf: NameOf, fields: FieldKind
     case 'space-permission':
       return texts.permission(definitionTexts.approvers.permissions[asks.permission]);
     case 'external':
-      return shortList(asks.emails) || texts.nobody;
+      return listOf(asks.emails) || texts.nobody;
     case 'table':
       return texts.table(asks.fact && nameOfFact(asks.fact, fields));
     case 'chosen':
@@ -95,7 +101,7 @@ export function approverWords(asks: Approvers, nameOf: NameOf, fields: FieldKind
 }
 
 /** The subject of “… must approve” or “… must vote”. */
-export function quorumWords(quorum: QuorumForm, nameOf: NameOf, isVote = false): string {
+export function quorumWords(quorum: QuorumForm, nameOf: NameOf, isVote = false, listOf = shortList): string {
   switch (quorum.type) {
     case 'all':
     case 'any':
@@ -107,11 +113,11 @@ export function quorumWords(quorum: QuorumForm, nameOf: NameOf, isVote = false):
     case 'percent':
       return texts.percent(quorum.percent);
     case 'named':
-      return shortList(quorum.people.map(nameOf)) || texts.nobody;
+      return listOf(quorum.people.map(nameOf)) || texts.nobody;
     case 'any-of':
       return (
-        shortList(
-          quorum.rules.map((rule) => quorumWords(rule, nameOf)),
+        listOf(
+          quorum.rules.map((rule) => quorumWords(rule, nameOf, false, listOf)),
           'or',
         ) || texts.nobody
       );

@@ -4,9 +4,11 @@ import { type FormPart, member } from '../../../form/part';
 import { type OptionalSetting, optional } from '../../../sentence/setting';
 import { definitionTexts } from '../../../texts/definitions';
 import { NOBODY, type StepForm } from '../form';
-import { approverWords } from '../words';
+import { approverWords, listerFor } from '../words';
 import { ApproverPicker } from './approver-picker';
-import { useRecentNames } from './named-approvers';
+import { namedApprovers, useRecentNames } from './named-approvers';
+
+type Instead = NonNullable<StepForm['instead']>;
 
 const texts = definitionTexts.step.instead;
 
@@ -14,11 +16,14 @@ export const insteadOption = (step: FormPart<StepForm>): OptionalSetting =>
   optional(member(step, 'instead'), {
     label: texts.label,
     create: () => NOBODY,
-    words: (instead) => texts.words(approverWords(instead, step.people.nameOf)),
+    words: (instead) =>
+      texts.words(isChosen(instead) ? approverWords(instead, step.people.nameOf, [], listerFor(step)) : '…'),
     form: (instead) => <InsteadField part={instead} />,
   });
 
-function InsteadField({ part }: { part: FormPart<NonNullable<StepForm['instead']>> }): ReactElement {
+const isChosen = (instead: Instead): boolean => namedApprovers(instead, String).length > 0;
+
+function InsteadField({ part }: { part: FormPart<Instead> }): ReactElement {
   const { nameOf, remember } = useRecentNames(part.people);
   return (
     <ApproverPicker

@@ -10,7 +10,7 @@ import { tableTexts as texts } from '../../../texts/approver-table';
 import { formTexts } from '../../../texts/form';
 import { PlainButton } from '../../../ui/plain-button';
 import { focusUnfinished } from '../../../ui/unfinished';
-import type { RowApprovers, RowForm, TableForm } from '../form';
+import type { ApproverTableForm, RowApprovers, RowForm } from '../form';
 import { ApproverPicker } from './approver-picker';
 import { approverNames, type RecentNames } from './named-approvers';
 import styles from './table.module.css';
@@ -21,13 +21,13 @@ import styles from './table.module.css';
  */
 
 type Props = {
-  part: FormPart<TableForm>;
+  part: FormPart<ApproverTableForm>;
   field: string;
   /** Jira's values that have no row yet. */
   missing: readonly string[];
   roles: readonly NamedChoice[];
   names: RecentNames;
-  change: (after: TableForm, text: string) => void;
+  change: (after: ApproverTableForm, text: string) => void;
 };
 
 export function RowList({ part, field, missing, roles, names, change }: Props): ReactElement {

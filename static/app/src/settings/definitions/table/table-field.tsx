@@ -6,7 +6,7 @@ import { focusPath, PartProblem } from '../../../form/fields';
 import { capitalize, type FormPart, member } from '../../../form/part';
 import { tableTexts as texts } from '../../../texts/approver-table';
 import { PlainButton } from '../../../ui/plain-button';
-import { NOBODY, type TableForm } from '../form';
+import { type ApproverTableForm, NOBODY } from '../form';
 import { useRowRoles, useTableFacts, useTableValues } from './choices';
 import { useRecentNames } from './named-approvers';
 import { PasteForm } from './paste/paste-form';
@@ -15,17 +15,17 @@ import { valuesWithoutRow, withRowsFor, withTableFact } from './rows';
 import styles from './table.module.css';
 
 /** A change that can be undone until the table changes again. */
-type Change = { text: string; before: TableForm; after: TableForm };
+type Change = { text: string; before: ApproverTableForm; after: ApproverTableForm };
 
 /** Edits a table of approvers: its field, and below it the rows. */
-export function TableField({ part }: { part: FormPart<TableForm> }): ReactElement {
+export function TableField({ part }: { part: FormPart<ApproverTableForm> }): ReactElement {
   const { value: table, onChange } = part;
   const fields = useFields().list;
   const field = capitalize(nameOfFact(table.fact, fields));
   const [latest, setLatest] = useState<Change>();
   const undoable = latest?.after === table ? latest : undefined;
 
-  function change(after: TableForm, text: string): void {
+  function change(after: ApproverTableForm, text: string): void {
     onChange(after);
     setLatest({ text, before: table, after });
   }
@@ -68,9 +68,9 @@ export function TableField({ part }: { part: FormPart<TableForm> }): ReactElemen
 }
 
 type RowsProps = {
-  part: FormPart<TableForm>;
+  part: FormPart<ApproverTableForm>;
   field: string;
-  change: (after: TableForm, text: string) => void;
+  change: (after: ApproverTableForm, text: string) => void;
   /** Says what the last `change` did. */
   report: ReactElement;
 };

@@ -5,7 +5,7 @@ import { capitalize, type FormPart, problemAt } from '../../../form/part';
 import { OpeningContext } from '../../../sentence/setting';
 import { tableTexts as texts } from '../../../texts/approver-table';
 import { unlessUnfinished } from '../../../ui/unfinished';
-import type { RowApprovers, TableForm } from '../form';
+import type { ApproverTableForm, RowApprovers } from '../form';
 import { useTableValues } from './choices';
 import { approverNames } from './named-approvers';
 import { valuesWithoutRow } from './rows';
@@ -14,7 +14,7 @@ import styles from './table.module.css';
 const FIRST_ROWS = 5;
 
 /** The table for reading. Of a long one it shows the first rows, and those with a fault. In the editor, a click on a row opens its picker. */
-export function TableView({ part }: { part: FormPart<TableForm> }): ReactNode {
+export function TableView({ part }: { part: FormPart<ApproverTableForm> }): ReactNode {
   const { path, value: table, faults, people } = part;
   const [isWhole, setWhole] = useState(false);
   const field = nameOfFact(table.fact, useFields().list);

@@ -10,7 +10,7 @@ import { tableTexts } from '../../../../texts/approver-table';
 import { PlainButton } from '../../../../ui/plain-button';
 import { Message } from '../../../../ui/status';
 import { TextAreaField } from '../../../../ui/text-area-field';
-import type { TableForm } from '../../form';
+import type { ApproverTableForm } from '../../form';
 import type { NamedApprover } from '../named-approvers';
 import styles from '../table.module.css';
 import type { FoundNames, PasteTarget } from './paste';
@@ -23,7 +23,7 @@ type Props = {
   target: PasteTarget;
   /** Jira's values or roles are still loading. */
   isWaiting: boolean;
-  onPasted: (table: TableForm, summary: string, found: readonly NamedApprover[]) => void;
+  onPasted: (table: ApproverTableForm, summary: string, found: readonly NamedApprover[]) => void;
   close: () => void;
 };
 

@@ -4,10 +4,10 @@ import { isSameName, normalizeText, textKey } from '../../../../../../../src/bas
 import { err, ok, type Result } from '../../../../../../../src/base/shared/result';
 import { withValues } from '../../../../form/condition';
 import { tableTexts } from '../../../../texts/approver-table';
-import { NOBODY, type RowApprovers, type RowForm, type TableForm } from '../../form';
+import { type ApproverTableForm, NOBODY, type RowApprovers, type RowForm } from '../../form';
 import { approversOf, type NamedApprover, namedApprovers } from '../named-approvers';
 import { type Matches, namesToLookUp, readApprovers } from './read-approvers';
-import { isOtherwise, type PastedRow, readPastedText, type Vocabulary } from './read-text';
+import { isOtherwise, type PastedField, type PastedRow, readPastedText } from './read-text';
 
 /** Puts pasted rows into a table. Each row either counts as it was written, or is named with its cause. */
 
@@ -15,12 +15,12 @@ const texts = tableTexts.paste;
 const { causes } = texts;
 const MAX_QUOTED_CHARS = 60;
 
-export type PasteTarget = Vocabulary & { table: TableForm; roles: readonly NamedChoice[] };
+export type PasteTarget = PastedField & { table: ApproverTableForm; roles: readonly NamedChoice[] };
 
 /** The people and groups that have each name or email address. */
 export type FoundNames = ReadonlyMap<string, readonly NamedApprover[]>;
 
-type Pasted = { table: TableForm; summary: string; problems: readonly string[] };
+type Pasted = { table: ApproverTableForm; summary: string; problems: readonly string[] };
 
 /** Returns the names to look up, or refuses the text as a whole. */
 export function namesInPaste(text: string, target: PasteTarget): Result<readonly string[], string> {
@@ -114,7 +114,7 @@ function withoutContradictions(entries: readonly Entry[]): readonly Entry[] {
 const hasValue = (values: readonly string[], value: string): boolean => values.map(textKey).includes(textKey(value));
 
 /** Unclear approvers replace nothing. Their new values get a row without approvers, which can't be saved like that. */
-function withEntry(table: TableForm, { values, asks }: Entry): TableForm {
+function withEntry(table: ApproverTableForm, { values, asks }: Entry): ApproverTableForm {
   const isSame = (other: RowApprovers): boolean => asks === undefined || idsIn(other) === idsIn(asks);
   if (values.includes(OTHERWISE)) return asks && !isSame(table.otherwise) ? { ...table, otherwise: asks } : table;
 
@@ -130,7 +130,7 @@ function withEntry(table: TableForm, { values, asks }: Entry): TableForm {
   return { ...table, rows: needRow.length === 0 ? rows : [...rows, { values: needRow, asks: asks ?? NOBODY }] };
 }
 
-function problemOf(entry: Entry, table: TableForm): string {
+function problemOf(entry: Entry, table: ApproverTableForm): string {
   const { row, values, asks } = entry;
   const kept = values.includes(OTHERWISE)
     ? [table.otherwise]

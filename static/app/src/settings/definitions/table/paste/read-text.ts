@@ -8,7 +8,7 @@ import { tableTexts } from '../../../../texts/approver-table';
 const texts = tableTexts.paste.refusals;
 
 /** `field` is the name of the table's field. `listed` are its values, if Jira lists them. */
-export type Vocabulary = { field: string; listed?: readonly string[] };
+export type PastedField = { field: string; listed?: readonly string[] };
 
 /** `number` counts the pasted rows as a spreadsheet does. `approvers` keeps its line breaks. */
 export type PastedRow = { number: number; value: string; approvers: string };
@@ -26,7 +26,7 @@ const VALUE_TITLE = /^values?$/;
 /** The line that tells Excel the separator of a file. */
 const SEPARATOR_LINE = /^sep=.$/im;
 
-export function readPastedText(text: string, vocabulary: Vocabulary): Result<PastedText, string> {
+export function readPastedText(text: string, vocabulary: PastedField): Result<PastedText, string> {
   const words = wordsOf(vocabulary);
   const split = splitIntoCells(text.replace(/\r\n?/g, '\n').replace(SEPARATOR_LINE, ''), words);
   if (!split.ok) return split;
@@ -62,7 +62,7 @@ export const isOtherwise = (cell: string): boolean =>
 
 type Words = { isValue: (cell: string) => boolean; isValueTitle: (cell: string) => boolean };
 
-function wordsOf({ field, listed = [] }: Vocabulary): Words {
+function wordsOf({ field, listed = [] }: PastedField): Words {
   const values = new Set(listed.map(textKey));
   // Fields that share a name have a detail in parentheses.
   const title = textKey(field.replace(/ \(.*\)$/, ''));
