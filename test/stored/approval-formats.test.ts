@@ -37,7 +37,10 @@ function rowsWhere(matches: (approval: Approval, row: Value) => boolean): readon
 
 describe('a closed page that names no archive', () => {
   it('is paused as an archived page', () => {
-    for (const row of rowsWhere(({ status, subject }) => status === 'pending' && subject.kind === 'page')) {
+    // Format 3 always names the archive.
+    const isOpenPage = ({ status, subject }: Approval, row: Value) =>
+      status === 'pending' && subject.kind === 'page' && Object(row.data).v < 3;
+    for (const row of rowsWhere(isOpenPage)) {
       const approval = open(withApproval(row, { subjectClosedAt: 1, subjectArchive: undefined }));
 
       expect(pauseText(approval)).toContain('This page is archived');

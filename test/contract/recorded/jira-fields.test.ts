@@ -42,10 +42,8 @@ describe.skipIf(lacksRecordings)('a recorded list of fields', () => {
   });
 
   it.each([
-    [
-      'start test show watch',
-      ['Parent', 'Sprint', 'Request language', 'Original estimate', 'Organizations', 'Alliance'],
-    ],
+    ['start test show watch table', ['Organizations', 'Priority']],
+    ['start test show watch', ['Parent', 'Sprint', 'Request language', 'Original estimate', 'Alliance']],
     ['start test watch', ['Linked Issues']],
     ['start test show', ['Status']],
     ['test show watch', ['Development', 'Satisfaction', 'Open forms']],
