@@ -18,7 +18,11 @@ type Edit = { readonly sequence: number; readonly event: ApprovalEvent };
  * The event's `meaning` is what the edit does: 'tell' keeps the decisions, 'ask-again' begins a new round, and 'mark'
  * makes the approval outdated.
  */
-export function planEditNews(approval: Approval, { sequence, event }: Edit): NotificationPlan {
+export function planEditNews(
+  approval: Approval,
+  { sequence, event }: Edit,
+  relayedWith: readonly ApprovalEvent[] = [],
+): NotificationPlan {
   const nothing = { created: [], updated: [] };
   const isQuietEdit = event.type === 'turns.changed' && approval.editNews?.sequence === sequence;
   if (isQuietEdit)
@@ -35,15 +39,23 @@ export function planEditNews(approval: Approval, { sequence, event }: Edit): Not
 
   const keepsDecisions = event.meaning === 'tell';
   const topic = keepsDecisions ? 'content-changed' : 'asked-again';
-  const readers = keepsDecisions ? changeRecipients(approval) : newRoundRecipients(approval);
+  const readers = keepsDecisions ? changeRecipients(approval, relayedWith) : newRoundRecipients(approval);
   const rows = [...new Set(readers)].map((recipient) => editNoticeKey(topic, recipient, reportedSequence));
   const isNews = reportedSequence === sequence && event.changes.length > 0;
   return isNews ? { created: rows, updated: [] } : { created: [], updated: rows };
 }
 
-function changeRecipients(approval: Approval): readonly PersonId[] {
+function changeRecipients(approval: Approval, events: readonly ApprovalEvent[]): readonly PersonId[] {
   if (approval.status !== 'pending') return [contactOf(approval)];
-  const approvers = approval.steps.flatMap((step) => (step.status === 'open' ? currentApprovers(step) : []));
+  // A table's row that starts over sends new requests, which describe the change. An objection stays, and gets none.
+  const restarted = events.flatMap((event) =>
+    event.type === 'row.changed' && event.how === 'restarted' ? [event.step] : [],
+  );
+  const approvers = approval.steps.flatMap((step, index) =>
+    step.status === 'open'
+      ? currentApprovers(step).filter(({ decision }) => decision !== undefined || !restarted.includes(index))
+      : [],
+  );
   // Only the log of edits says who was asked about what. Without it, everyone is told.
   if (approval.edits === undefined) return [approval.requester, ...approvers.map(({ id }) => id)];
   // An approver whom the edit itself brought in, as by a corrected address, reads the new content in their request.

@@ -59,7 +59,7 @@ export function plan(
   // One edit can cause two events, and is reported only once.
   const editNotices = events
     .filter((entry) => !isSecondCause(entry, events))
-    .map((entry) => planEditNews(approval, entry));
+    .map((entry) => planEditNews(approval, entry, plainEvents));
   const voidComments = planVoidComments(approval, events);
   const requests = changedSteps.flatMap((index) => requestsOf(approval, index, plainEvents));
   // After the final outcome, requests are only updated, so that those that retention has deleted don't come back.

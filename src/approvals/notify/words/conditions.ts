@@ -8,6 +8,7 @@ import { fieldChanges } from '../../core/fields/field-changes';
 import { nameOf, toSingleLine } from '../../core/fields/field-text';
 import { currentFields } from '../../core/fields/fields';
 import type { Approval, FieldValue } from '../../core/model';
+import { restsOnForeignSeat } from '../../core/steps/foreign-seats';
 
 /**
  * Words for the field values that step conditions test, and for missing steps: those that an approved approval would
@@ -134,14 +135,16 @@ export function missingText(approval: Approval, steps = approval.missingSteps): 
  * unless a space granted one of the seats.
  */
 export function approvedForOther(
-  { steps, hasOtherReporter, movedFrom }: Approval,
+  approval: Approval,
   missing: readonly number[],
 ): 'space' | 'reporter' | 'value' | undefined {
+  const { steps, hasOtherReporter, onlySpace } = approval;
   const passed = steps.filter(({ status }, index) => status === 'approved' && missing.includes(index));
   if (passed.length < missing.length) return undefined;
+  if (passed.every(({ row }) => row !== undefined))
+    return passed.some((step) => restsOnForeignSeat(approval, step, onlySpace)) ? 'space' : 'value';
   const seats = passed.flatMap(({ approvers }) => approvers);
   const hasMoved = seats.some(({ space }) => space !== undefined) && !hasOtherReporter;
-  if (passed.every(({ row }) => row !== undefined)) return hasMoved && movedFrom !== undefined ? 'space' : 'value';
   return hasMoved ? 'space' : 'reporter';
 }
 

@@ -5,6 +5,8 @@ import { isAffectedByEdits } from '../../../../src/approvals/core/deadlines/due'
 import { objectorsOf } from '../../../../src/approvals/core/steps/chosen';
 import { currentApprovers } from '../../../../src/approvals/core/steps/steps';
 import { tablesToRead } from '../../../../src/approvals/core/table/coverage';
+import { plan } from '../../../../src/approvals/notify/planning/plan';
+import { missingText } from '../../../../src/approvals/notify/words/conditions';
 import { definedTerms } from '../../../../src/approvals/schema/definition-contract';
 import { historyText, quoteIn } from '../../../../src/approvals/views/history-view';
 import { ADA, ANY, BEN, changePolicy, decision, EVE, RITA, vote, workItem } from '../../../support/builders';
@@ -294,4 +296,30 @@ describe('a table with a condition', () => {
 
     expect(story.approval().steps.filter(({ status }) => status === 'left-out')).toEqual([]);
   });
+});
+
+it('tells an approver who is asked again only by the new request, and the other rows’ approvers by a notice', () => {
+  const story = purchase([budget()], ['Sales', 'Legal'], { onChange: 'tell' });
+  const before = story.events().length;
+  story.edit(['Marketing', 'Legal']);
+  const events = story.events().map((event, index) => ({ event, sequence: index + 1 }));
+  const { created } = plan(story.approval(), events.slice(before));
+
+  expect(created.filter(({ topic }) => topic === 'content-changed').map(({ recipient }) => recipient)).toEqual([
+    RITA,
+    BEN,
+  ]);
+});
+
+it('says whether a row with a role was approved for another space or for another value', () => {
+  const [home, other] = ['1', '2'].map((id) => ({ subject: workItem({ container: `SPACE${id}`, containerId: id }) }));
+  function approvedAfterMove() {
+    const role = { type: 'role', role: { id: '7', name: 'Finance' } };
+    const story = purchase([budget({}, [row(['Sales'], role), ...ROWS.slice(1)])], ['Legal'], home);
+    story.members = [GAIL];
+    return story.edit(['Sales'], other).decide(GAIL);
+  }
+
+  expect(missingText(approvedAfterMove().edit(['Sales'], home).approval())).toContain('for another space');
+  expect(missingText(approvedAfterMove().edit(['IT'], other).approval())).toContain('for another value');
 });
