@@ -1,3 +1,4 @@
+import { isSameName } from '../../../base/shared/names';
 import { changesBetween } from '../../../site/subjects/core/changes';
 import {
   type ContentChange,
@@ -5,6 +6,7 @@ import {
   type Fingerprint,
   PASSAGE_HASH_CHARS,
   type SubjectContent,
+  type SubjectFacts,
 } from '../../../site/subjects/core/model';
 import { hasValue } from '../../../site/subjects/core/values/has-value';
 import type { Approval } from '../model';
@@ -62,6 +64,12 @@ export function editsIn(
 
 export const ownLabels = ({ onApproved }: Approval['terms']): readonly string[] =>
   onApproved.flatMap((effect) => (effect.type === 'add-label' ? [effect.label] : []));
+
+export function factsWithoutLabels(facts: SubjectFacts, labels: readonly string[]): SubjectFacts {
+  const isKept = (label: string): boolean => !labels.some((other) => isSameName(other, label));
+  const labelFacts = ['label', 'field:labels'].filter((fact) => Object.hasOwn(facts, fact));
+  return { ...facts, ...Object.fromEntries(labelFacts.map((fact) => [fact, (facts[fact] ?? []).filter(isKept)])) };
+}
 
 /**
  * A fingerprint stores each label as a "passage": a short hash, followed by the label. A fingerprint without passages

@@ -1,12 +1,15 @@
 import { fieldTypeOf } from '../../../base/shared/fields';
+import { isSameName } from '../../../base/shared/names';
 import { withoutErased } from '../../../site/people/core/erasure';
 import { FORMER_USER, namesToErase, withoutMentioned } from '../../../site/people/core/mentions';
+import { comparisonsIn } from '../../../site/subjects/core/condition';
 import { EXCERPT_CHARS } from '../../../site/subjects/core/model';
 import { withoutCutToken } from '../../../site/subjects/core/person-token';
 import { formatSeconds } from '../../../site/subjects/core/values/format-value';
 import { isDocument } from '../../../site/subjects/core/values/has-value';
 import { otherNumbersOf } from '../content/other-numbers';
 import { factsToKeep } from '../content/outcome-changes';
+import { factsWithoutLabels, ownLabels } from '../content/own-writes';
 import { unstableNames } from '../content/quoted-people';
 import type { Approval, FieldValue } from '../model';
 import { fieldChanges } from './field-changes';
@@ -35,8 +38,8 @@ export function readFields(approval: ApprovalSetup, source: FieldSource): Approv
 type ShownIn = ApprovalSetup & Pick<Approval, 'fields' | 'mentions'> & Partial<Pick<Approval, 'status'>>;
 
 /**
- * Reads the shown fields. Keeps a stored value that differs only by its format, an erasure, or a person's new name. No
- * one has edited such a field, so it must not be reported as changed.
+ * Reads the shown fields. Keeps a stored value that differs only by its format, an erasure, a person's new name, or
+ * Baton's own labels. No one has edited such a field, so it must not be reported as changed.
  */
 export function fieldValues(approval: ShownIn, source: FieldSource): readonly FieldValue[] {
   const storedValues = currentFields(approval);
@@ -45,7 +48,13 @@ export function fieldValues(approval: ShownIn, source: FieldSource): readonly Fi
   const redactedValues = withoutMentioned(withoutErased(storedValues, source.content.erased), ignoredNames);
   const valuesWithRedactions = storedValues.filter((stored, index) => hasRedaction(stored, redactedValues[index]));
 
-  return readValues([...shownFacts(approval), ...shownNumberFacts(approval, source)], source).map((fresh) => {
+  const hiddenLabels = hiddenLabelsOf(approval);
+  const shown = { ...source, facts: factsWithoutLabels(source.facts, hiddenLabels) };
+
+  return readValues([...shownFacts(approval), ...shownNumberFacts(approval, source)], shown).map((fresh) => {
+    const sameLabels = storedValues.find((stored) => hasSameOtherLabels(stored, fresh, hiddenLabels));
+    if (sameLabels !== undefined) return sameLabels;
+
     const rawValue = storedValues.find((stored) => stored.part === fresh.part && isSameInRawFormat(stored, source));
     if (rawValue !== undefined) return rawValue;
 
@@ -54,6 +63,24 @@ export function fieldValues(approval: ShownIn, source: FieldSource): readonly Fi
     const isSameOnceRedacted = fieldChanges(redactedValues, [withoutMentioned(fresh, ignoredNames)]).length === 0;
     return isSameOnceRedacted ? stored : fresh;
   });
+}
+
+/**
+ * Baton adds and removes its actions' labels as the verdict changes, even while the next request is open. So they aren't
+ * shown, unless a step's condition names them.
+ */
+function hiddenLabelsOf({ terms, steps }: ApprovalSetup): readonly string[] {
+  const named = steps
+    .flatMap(({ when }) => (when === undefined ? [] : comparisonsIn(when)))
+    .flatMap((comparison) => (partOf(comparison.fact) === 'labels' && 'values' in comparison ? comparison.values : []));
+  return ownLabels(terms).filter((label) => !named.some((name) => isSameName(name, label)));
+}
+
+/** A stored value can include the hidden labels. */
+function hasSameOtherLabels(stored: FieldValue, fresh: FieldValue, hidden: readonly string[]): boolean {
+  if (stored.part !== 'labels' || fresh.part !== 'labels') return false;
+  const { label: others = [] } = factsWithoutLabels({ label: stored.text.split('\n') }, hidden);
+  return others.join('\n') === fresh.text;
 }
 
 /** The other number fields that have had a value while the approval was open. */

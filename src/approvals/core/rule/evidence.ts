@@ -1,5 +1,4 @@
 import { isFormer, toAccountId } from '../../../base/shared/brand';
-import { isSameName } from '../../../base/shared/names';
 import {
   type Condition,
   combine,
@@ -12,7 +11,7 @@ import {
 import { isNeeded } from '../../../site/subjects/core/doubts';
 import { aliasFact } from '../../../site/subjects/core/fact-fields';
 import type { SubjectFacts } from '../../../site/subjects/core/model';
-import { ownLabels } from '../content/own-writes';
+import { factsWithoutLabels, ownLabels } from '../content/own-writes';
 import type { Terms } from '../definition';
 
 /**
@@ -24,7 +23,8 @@ import type { Terms } from '../definition';
 export function meetsRule(terms: Terms, facts: SubjectFacts): boolean {
   const { approveWhen } = terms;
   if (approveWhen === undefined || !holds(approveWhen, facts)) return false;
-  return provenOutcomeOf(approveWhen, withoutOwnLabels(terms, facts)) === true;
+  // A label from an earlier approval's action is no evidence, and doesn't disagree with the labels that people set.
+  return provenOutcomeOf(approveWhen, factsWithoutLabels(facts, ownLabels(terms))) === true;
 }
 
 const provenOutcomeOf = (condition: Condition, facts: SubjectFacts): Outcome =>
@@ -35,11 +35,14 @@ export function evidenceFor(comparison: FactCondition, facts: SubjectFacts): Out
   const read = createFactReader(facts);
   if (read(comparison.fact).length === 0 || compileDoubt(comparison)(read) !== undefined) return undefined;
   // One erased person matches any other.
-  if (facts[comparison.fact]?.some((value) => isFormer(toAccountId(value)))) return undefined;
+  if (hasErasedPerson(facts, comparison.fact)) return undefined;
   // `isNeeded` is also true for a mismatch that proves nothing, as with a value that Jira doesn't have.
   if (!isNeeded(comparison, facts)) return false;
   return withEachValue(comparison.fact, facts).every((single) => holds(comparison, single)) || undefined;
 }
+
+export const hasErasedPerson = (facts: SubjectFacts, fact: string): boolean =>
+  (facts[fact] ?? []).some((value) => isFormer(toAccountId(value)));
 
 /** The facts as they would be if the field had only one of its values, with that value's ID and other spelling. */
 function withEachValue(fact: string, facts: SubjectFacts): readonly SubjectFacts[] {
@@ -54,12 +57,4 @@ function withEachValue(fact: string, facts: SubjectFacts): readonly SubjectFacts
     [fact]: [name, ...entryFor(aliases, index)],
     [`id:${fact}`]: entryFor(facts[`id:${fact}`] ?? [], index),
   }));
-}
-
-/** A label from an earlier approval's action is no evidence, and doesn't disagree with the labels that people set. */
-function withoutOwnLabels(terms: Terms, facts: SubjectFacts): SubjectFacts {
-  const isOwn = (label: string): boolean => ownLabels(terms).some((own) => isSameName(own, label));
-  const labelFacts = ['label', 'field:labels'].filter((fact) => Object.hasOwn(facts, fact));
-  const others = labelFacts.map((fact) => [fact, facts[fact]?.filter((label) => !isOwn(label))]);
-  return { ...facts, ...Object.fromEntries(others) };
 }

@@ -1,4 +1,5 @@
 import type { SubjectFacts } from '../../../site/subjects/core/model';
+import { factsWithoutLabels, ownLabels } from '../content/own-writes';
 import { currentFields, partOf, ruleFacts } from '../fields/fields';
 import { noteFields } from '../fields/note-fields';
 import type { FreshApprovalFacts } from '../fresh';
@@ -27,7 +28,8 @@ export function approveForLateValue(run: ApprovalRun, { reading, series }: Fresh
 /** Whether a forgotten value has just arrived and meets the rule, so that only the series can still prevent it. */
 export function isLateValueEnough(approval: Approval, facts: SubjectFacts): approval is PendingApproval {
   if (approval.status !== 'pending' || approval.steps.some(hasAnyDecision)) return false;
-  return forgottenFactsOf(approval).some((fact) => facts[fact]?.length) && meetsRule(approval.terms, facts);
+  const entered = factsWithoutLabels(facts, ownLabels(approval.terms));
+  return forgottenFactsOf(approval).some((fact) => entered[fact]?.length) && meetsRule(approval.terms, facts);
 }
 
 /** The facts of the rule that were empty at the start, and still were at the last read. */

@@ -1,12 +1,14 @@
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { ApprovalRefusal } from '../command';
-import { withoutOutcomeChanges } from '../content/outcome-changes';
+import { valuesWhenApproved, withoutOutcomeChanges } from '../content/outcome-changes';
 import { withOutdated } from '../content/outdated';
+import { fieldChanges } from '../fields/field-changes';
+import { fieldValues } from '../fields/field-values';
 import { currentFields, type FieldSource, partOf, ruleFacts } from '../fields/fields';
 import { noteFields } from '../fields/note-fields';
 import type { Approval } from '../model';
 import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
-import { meetsRule } from './evidence';
+import { hasErasedPerson, meetsRule } from './evidence';
 
 /**
  * An approval by rule watches only the fields of its rule. Once the subject stops meeting it, all steps are missing, and
@@ -18,7 +20,18 @@ import { meetsRule } from './evidence';
 export function stopsMeetingRule(approval: Approval, source: FieldSource): boolean {
   const { terms, missingSteps } = approval;
   if (missingSteps !== undefined || meetsRule(terms, source.facts)) return false;
-  return !meetsRule(terms, withoutOutcomeChanges(approval, source).facts);
+  const unaffected = withoutOutcomeChanges(approval, source);
+  return !meetsRule(terms, unaffected.facts) && !differsOnlyByErasure(approval, unaffected);
+}
+
+/** An erased person is no evidence for a new approval, but an erasure is no edit of what was approved. */
+function differsOnlyByErasure(approval: Approval, source: FieldSource): boolean {
+  const facts = ruleFacts(approval);
+  if (!facts.some((fact) => hasErasedPerson(source.facts, fact))) return false;
+  const tested = fieldValues(approval, source).filter(({ part }) => facts.map(partOf).includes(part));
+  // A text that is cut could hide an edit.
+  const areWhole = tested.every(({ text }) => !text.endsWith('…'));
+  return areWhole && fieldChanges(valuesWhenApproved(approval), tested).length === 0;
 }
 
 /** Notes the values of the fields, and outdates the approval if they no longer meet its rule. */

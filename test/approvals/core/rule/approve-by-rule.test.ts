@@ -169,6 +169,17 @@ describe('an approval by rule', () => {
     expect(withAmount(written, 901).outdatedAt).toBeDefined();
   });
 
+  it('isn’t outdated by the erasure of a person whom it tests, but by the next edit of a tested field', () => {
+    const byReporter = (id) => ({ op: 'all', of: [SMALL, { op: 'is', fact: 'field:reporter', values: [id] }] });
+    const factsFor = (amount, id) => ({ ...order(amount).facts, 'field:reporter': [id] });
+    const approved = approvedByRule({ terms: { approveWhen: byReporter(RITA) }, facts: factsFor(300, RITA) });
+    const erased = JSON.parse(JSON.stringify(approved).replaceAll(`"${RITA}"`, '"former:user-1"'));
+    const stateAt = (amount) =>
+      verdictOf([read(erased, amount, { facts: factsFor(amount, 'former:user-1') }).next], START).state;
+
+    expect([stateAt(300), stateAt(20_000)]).toEqual(['approved', 'outdated']);
+  });
+
   it('follows a move only if its rule tests the space', () => {
     const inShop = { op: 'all', of: [SMALL, { op: 'is', fact: 'project', values: ['SHOP'] }] };
     const factsIn = (key) => ({ ...order(300).facts, project: [key] });
@@ -179,6 +190,39 @@ describe('an approval by rule', () => {
       }).next;
 
     expect([SMALL, inShop].map((rule) => verdictOf([moved(rule)], START).state)).toEqual(['approved', 'outdated']);
+  });
+});
+
+describe('the label of an earlier approval', () => {
+  const approveWhen = { op: 'is', fact: 'label', values: ['minor'] };
+  const terms = { approveWhen, onApproved: [{ type: 'add-label', label: 'approved' }] };
+  const request = requestFor(0, { terms, facts: { label: ['approved', 'major'] } }).next;
+  const changesAfter = (approval, ...label) =>
+    read(approval, 0, { facts: { label } }).events.flatMap((event) =>
+      event.type === 'fields.changed' ? event.changes.map(({ before, after }) => [before, after]) : [],
+    );
+
+  it('is no change of the next request when Baton removes it', () => {
+    expect(changesAfter(request, 'major')).toEqual([]);
+    expect(changesAfter(request, 'legal')).toEqual([['major', 'legal']]);
+  });
+
+  it('is no change of a request that has it among its stored values', () => {
+    const atStart = [{ ...request.fields.atStart[0], text: 'approved\nmajor' }];
+    expect(changesAfter({ ...request, fields: { ...request.fields, atStart } }, 'approved', 'major')).toEqual([]);
+  });
+
+  it('is no forgotten value that would let a retyped amount close the request', () => {
+    const factsFor = (amount) => ({ ...order(amount).facts, label: ['approved'] });
+    const either = { ...terms, approveWhen: { op: 'any', of: [approveWhen, SMALL] } };
+    const { next } = requestFor(4_000, { terms: either, facts: factsFor(4_000) });
+
+    expect(read(next, 400, { facts: factsFor(400) }).next.status).toBe('pending');
+  });
+
+  it('is shown if a step’s condition names it', () => {
+    const steps = request.steps.map((step) => ({ ...step, when: { ...approveWhen, values: ['approved', 'major'] } }));
+    expect(changesAfter({ ...request, steps }, 'approved')).toMatchObject([[expect.any(String), 'approved']]);
   });
 });
 
