@@ -178,7 +178,7 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
     constant('src/features/audit/export/export.ts', 'MAX_ENTRIES.csv'),
     constant('src/features/audit/export/export.ts', 'MAX_ENTRIES.html'),
   ],
-  'Approved values in a row of All approvals': [constant('src/approvals/overview/all/evidence.ts', 'MAX_VALUE_CHARS')],
+  'Shown values in a row of All approvals': [constant('src/approvals/overview/all/evidence.ts', 'MAX_VALUE_CHARS')],
   'Approved values in the audit export': [
     EXCERPT_CHARS,
     constant('src/approvals/core/content/approved.ts', 'MAX_CHARS'),

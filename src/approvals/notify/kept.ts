@@ -72,7 +72,7 @@ type KeptOfStep = {
     | 'status name together comment exclude aheadOf places reminders autoRemindedAt extendedTo reachedAt openedAt'
     | 'staffedAt delegatingFrom withoutAccess remindedAt returnedAt prompted promptAt closedAt basis winner because noConsent'
     | 'unreached isConditionUnknown rejectedBy';
-  row: 'table fact isRetired';
+  row: 'table fact version isRetired';
   rejectedElsewhere: 'by at sequence endedAt';
   approvers: KeptOfApprover;
   excluded: 'id because isCustomer isVoter';

@@ -221,6 +221,8 @@ export const approvalEvent = z.lazy(() =>
       type: z.literal('row.changed'),
       step: index,
       how: z.enum(['restarted', 'added', 'retired']),
+      /** Set if the step's approvers now come from this later version of the definition. */
+      version: z.optional(z.number()),
       fields: fieldValues,
       ...endsTurn,
     }),

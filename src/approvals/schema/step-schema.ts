@@ -160,6 +160,8 @@ const row = optionalLazy(() =>
      * empty `name` stands for no value, or one that Baton can't read.
      */
     values: z.array(z.object({ name: anyText, id: optionalText, isUnlisted: optionalTrue })),
+    /** Set if a changed value took the row from a later version of the definition than the approval started with. */
+    version: optionalNumber,
     /** Set if the step was left out because its values have gone. It then has no `values` or `when`, and asks no one. */
     isRetired: optionalTrue,
   }),

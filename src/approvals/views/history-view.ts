@@ -253,13 +253,14 @@ function eventText(approval: Approval, event: ApprovalEvent): TextWithPeople {
 }
 
 /** The field's new value follows as a quote. */
-function rowChangeText(approval: Approval, { step, how }: EventOf<'row.changed'>): string {
+function rowChangeText(approval: Approval, { step, how, version }: EventOf<'row.changed'>): string {
   const name = stepNames(approval, [step]);
+  const source = version === undefined ? '' : ` with the table of version ${version}`;
   switch (how) {
     case 'restarted':
-      return `${name} started over, because the field that chooses its approvers changed`;
+      return `${name} started over${source}, because the field that chooses its approvers changed`;
     case 'added':
-      return `${name} joined the approval, because the field that chooses its approvers got another value`;
+      return `${name} joined the approval${source}, because the field that chooses its approvers got another value`;
     case 'retired':
       return `${name} left the approval, because the value that it was asked for was removed`;
   }

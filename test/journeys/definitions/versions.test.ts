@@ -1,8 +1,10 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { AMOUNT } from '../../../sandbox/world/definitions';
 import type { DefinitionVersions, DefinitionView, HistoryView, SettingChangeView } from '../../../src/app/contract';
+import { DAY_MS } from '../../../src/base/shared/durations';
 import { entriesOf, ticketOf } from '../../support/audit-export';
 import { allApprovals } from '../../support/filled-site';
+import { DEPARTMENT } from '../../support/list-values';
 import { inConfluenceSpace, inJiraSpace, worldWithSpaceAdmins } from '../../support/space-admins';
 import {
   accepted,
@@ -13,6 +15,7 @@ import {
   SHOP_1,
   type Story,
   step,
+  users,
 } from '../../support/story';
 
 const { ada, ben, dev } = PEOPLE;
@@ -55,11 +58,11 @@ it('shows an auditor who approved an order, for how much, and under which rules'
     {
       closed: {
         steps: [
-          { name: 'Manager', by: [ben.accountId] },
-          { name: 'Budget', by: [dev.accountId] },
+          { name: 'Manager', by: [{ id: ben.accountId }] },
+          { name: 'Budget', by: [{ id: dev.accountId }] },
         ],
       },
-      evidence: { definitionVersion: 1, originalRequester: ada.accountId, approvedValues: [['Amount: 6,000']] },
+      evidence: { definitionVersion: 1, originalRequester: ada.accountId, shownValues: [['Amount: 6,000']] },
     },
   ]);
   expect(await rulesFor('ada', approval.id)).toEqual({ id, name: 'Order', version: 1, opensIn: 'settings' });
@@ -72,6 +75,43 @@ it('shows an auditor who approved an order, for how much, and under which rules'
   expect(first).toMatchObject({ version: 1, latestVersion: 3, form: { steps: [{}, { when: { value: 5_000 } }] } });
   const { fileName, json } = accepted(await story.admin('definitions/export', { id, version: 1 }));
   expect([fileName, JSON.parse(json).steps.length]).toEqual(['order-version-1.baton.json', 2]);
+});
+
+it('says which version named a row’s approver, who decided for them, and what was rejected', async () => {
+  const stepsAsking = (owner: PersonName) => {
+    const rows = [{ values: ['Marketing'], asks: users(owner) }];
+    return [
+      step([], {
+        name: 'Budget',
+        asks: { type: 'table', fact: `field:${DEPARTMENT.id}`, rows, otherwise: users('dev') },
+      }),
+    ];
+  };
+  const id = await story.define('Order', stepsAsking('dev'));
+  const { id: approvalId } = await story.start('Order');
+  await save(id, stepsAsking('ben'));
+  const absence = {
+    to: [dev.accountId],
+    definitions: 'all',
+    from: story.sandbox.clock.now(),
+    until: story.sandbox.clock.now() + DAY_MS,
+  };
+  accepted(await story.own('delegations/save', 'ben', absence));
+  await story.editItem('SHOP-1', ada.accountId, { [DEPARTMENT.id]: { value: 'Marketing' } });
+  await story.settle(10);
+  accepted(await story.decide('dev', 'reject', 'No'));
+  await story.settle(10);
+
+  const by = [{ id: dev.accountId, delegateOf: ben.accountId }];
+  expect((await allApprovals(story, { state: 'all' })).rows).toMatchObject([
+    {
+      closed: { steps: [{ name: 'Budget (Marketing)', version: 2, by }] },
+      evidence: { definitionVersion: 1, shownValues: [['Department: Marketing']] },
+    },
+  ]);
+  expect(JSON.stringify(await story.at(SHOP_1, 'approvals/history', 'ada', { approvalId }))).toContain(
+    'started over with the table of version 2',
+  );
 });
 
 it('keeps the version that Replace everywhere saves, and the person who first asked', async () => {
@@ -95,7 +135,7 @@ it('keeps the version that Replace everywhere saves, and the person who first as
   expect((await allApprovals(story, { state: 'all' })).rows).toMatchObject([
     {
       requester: dev.accountId,
-      evidence: { originalRequester: ben.accountId, pageVersion: expect.any(Number), approvedValues: [] },
+      evidence: { originalRequester: ben.accountId, pageVersion: expect.any(Number), shownValues: [] },
     },
   ]);
 });

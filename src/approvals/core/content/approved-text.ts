@@ -1,6 +1,5 @@
 import { watchedParts } from '../../../site/subjects/core/watched';
 import type { Approval, DecisionKind } from '../model';
-import { deciderOf } from '../steps/steps';
 import { closingContent } from './page-versions';
 
 /** A version of a page. `digest` is the page's digest, computed with the approval's scheme. */
@@ -29,18 +28,18 @@ export function hasEarlierDecisions(approval: Approval): boolean {
 
 /** The people who made one of these decisions on the approval's final text. */
 export function decidersOf(approval: Approval, kinds: readonly DecisionKind[]): readonly string[] {
-  return [...new Set(decidersByStep(approval, kinds).flatMap(({ by }) => by))];
+  return [...new Set(decidersByStep(approval, kinds).flatMap(({ by }) => by.map(({ id }) => id)))];
 }
 
+/** `version` is set if the step's row is from a later version of the definition, and `delegateOf` for a delegate. */
+export type StepDeciders = { name: string; version?: number; by: readonly { id: string; delegateOf?: string }[] };
+
 /** Like `decidersOf`, for each step that has any. */
-export function decidersByStep(
-  approval: Approval,
-  kinds: readonly DecisionKind[],
-): readonly { name: string; by: readonly string[] }[] {
+export function decidersByStep(approval: Approval, kinds: readonly DecisionKind[]): readonly StepDeciders[] {
   const { digest } = closingContent(approval);
-  return approval.steps.flatMap(({ name, approvers }) => {
+  return approval.steps.flatMap(({ name, row, approvers }) => {
     const deciding = approvers.filter(({ decision }) => decision?.basis === digest && kinds.includes(decision.kind));
-    const by = [...new Set(deciding.flatMap((each) => deciderOf(each) ?? []))];
-    return by.length === 0 ? [] : [{ name, by }];
+    const by = deciding.map(({ id, decision }) => (decision?.by ? { id: decision.by, delegateOf: id } : { id }));
+    return by.length === 0 ? [] : [{ name, version: row?.version, by }];
   });
 }

@@ -42,10 +42,11 @@ function changeTable(approval: Approval, table: TableSteps, source: RowSource, a
   const trimmed: ApprovalTransition = { next: withPresentValues(approval, table, present), events: [] };
   if (uncovered.length === 0) return trimmed;
 
-  const found = source.tables?.find(({ position }) => position === table.position)?.table;
-  const matches = found === undefined ? [{ asks: NO_ONE, values: uncovered }] : matchRows(found, uncovered);
+  const found = source.tables?.find(({ position }) => position === table.position);
+  const matches = found === undefined ? [{ asks: NO_ONE, values: uncovered }] : matchRows(found.table, uncovered);
   return placeMatches(approval, table, matches, present).reduce(
-    (transition, placed) => andThen(transition, (current) => applyMatch(current, table, placed, at)),
+    (transition, placed) =>
+      andThen(transition, (current) => applyMatch(current, table, { ...placed, version: found?.version }, at)),
     trimmed,
   );
 }
@@ -66,7 +67,7 @@ export const valuesLeftIn = ({ row }: RowStep, present: readonly RowValue[]): re
   });
 
 /** `slot` is the step that starts over. Without one, a step is added. */
-type PlacedMatch = RowMatch & { readonly slot?: IndexedRow; readonly together?: boolean };
+type PlacedMatch = RowMatch & { readonly slot?: IndexedRow; readonly together?: boolean; readonly version?: number };
 
 function placeMatches(
   approval: Approval,
@@ -110,7 +111,7 @@ function applyMatch(approval: Approval, table: TableSteps, placed: PlacedMatch, 
   const step: Step = {
     ...withApprovers(approval, base, placed.asks, at),
     when: model.step.when,
-    row: { table: table.position, fact: table.fact, values: placed.values },
+    row: { table: table.position, fact: table.fact, values: placed.values, version: placed.version },
   };
   if (model.step.status === 'left-out') {
     const leftOut: Step = { ...termsOf(step), status: 'left-out', closedAt: at };
@@ -120,16 +121,14 @@ function applyMatch(approval: Approval, table: TableSteps, placed: PlacedMatch, 
   const changed = { ...withDoubtsOf(approval, model.index, index), steps: approval.steps.toSpliced(index, 1, step) };
   const { next, events } = scheduleSteps(changed, [index], at, furthestReachedIndex(approval));
   const isNew = former === undefined || former.status === 'left-out';
-  return { next, events: [rowEvent(approval, index, isNew ? 'added' : 'restarted', table), ...events] };
+  const event = { ...rowEvent(approval, index, isNew ? 'added' : 'restarted', table), version: placed.version };
+  return { next, events: [event, ...events] };
 }
 
+type RowEvent = Extract<ApprovalEvent, { type: 'row.changed' }>;
+
 /** `approval` is the state before the change, in which a moderator may have been asked to close the step's vote. */
-export function rowEvent(
-  approval: Approval,
-  step: number,
-  how: Extract<ApprovalEvent, { type: 'row.changed' }>['how'],
-  { fact }: TableSteps,
-): ApprovalEvent {
+export function rowEvent(approval: Approval, step: number, how: RowEvent['how'], { fact }: TableSteps): RowEvent {
   const [turn] = moderatorTurnsIn(approval.steps.slice(step, step + 1));
   return { type: 'row.changed', step, how, turn, fields: tableFieldOf(approval, fact) };
 }

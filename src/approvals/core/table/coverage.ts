@@ -9,8 +9,8 @@ import { hasValue, isUnreadable, valuesIn } from './values';
 
 /** Compares the values that an approval's rows cover with those that its subject has now. */
 
-/** A definition's table, for the approval's rows whose `row.table` is `position`. */
-export type FoundTable = { readonly position: number; readonly table: ApproverTable };
+/** A definition's table, for the approval's rows whose `row.table` is `position`. `version` is as in a step's `row`. */
+export type FoundTable = { readonly position: number; readonly table: ApproverTable; readonly version?: number };
 
 /** The subject's values for which no one is asked yet. Rows that didn't fit get another try once a value has gone. */
 export function uncoveredValues(table: TableSteps, facts: SubjectFacts): readonly RowValue[] {

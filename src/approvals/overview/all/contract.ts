@@ -1,5 +1,6 @@
 import type { Product } from '../../../base/ports';
 import type { TextWithPeople } from '../../../base/shared/text/with-people';
+import type { StepDeciders } from '../../core/content/approved-text';
 import type { ApprovalOutcome, Step } from '../../core/model';
 import type { ListStage } from '../../core/verdict/listing';
 import type { WaitView } from '../../views/contract';
@@ -35,8 +36,8 @@ export type RowEvidence = {
   originalRequester?: string;
   /** The version of the page that was approved or rejected, if that is known. */
   pageVersion?: number;
-  /** The fields that the request showed, as they were when it was approved. */
-  approvedValues: readonly TextWithPeople[];
+  /** The fields that the request showed, as they were when it closed. */
+  shownValues: readonly TextWithPeople[];
 };
 
 export type ApprovalRow = {
@@ -63,7 +64,7 @@ export type ApprovalRow = {
     outcome: ApprovalOutcome;
     at: number;
     by: readonly string[];
-    steps: readonly { name: string; by: readonly string[] }[];
+    steps: readonly StepDeciders[];
     validUntil?: number;
     isArchived: boolean;
   };

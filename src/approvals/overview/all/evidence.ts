@@ -21,7 +21,7 @@ export function toRowEvidence(approval: Approval, requesters: ReadonlyMap<string
     definitionVersion: toRulesView(approval)?.version,
     originalRequester: mayHaveNewRequester(approval) ? requesters.get(approval.id) : approval.requester,
     pageVersion: isDecided && approval.subject.kind === 'page' ? closingVersionOf(approval) : undefined,
-    approvedValues: approval.status === 'approved' ? approvedValuesOf(approval) : [],
+    shownValues: approval.status === 'pending' ? [] : closingValuesOf(approval),
   };
 }
 
@@ -37,7 +37,7 @@ export async function loadFirstRequesters(
   return new Map(withoutNewer([...rows.values()], parseEntry).map(({ record, actor }) => [record, actor]));
 }
 
-function approvedValuesOf(approval: Approval): readonly TextWithPeople[] {
+function closingValuesOf(approval: Approval): readonly TextWithPeople[] {
   if (!wereFieldsReadInTime(approval)) return [];
   const all = valuesWhenApproved(approval);
   const charsUpTo = (index: number): number => all.slice(0, index + 1).reduce((sum, { text }) => sum + text.length, 0);
@@ -45,7 +45,7 @@ function approvedValuesOf(approval: Approval): readonly TextWithPeople[] {
   return valueLines({ values, omitted: all.length - values.length || undefined });
 }
 
-/** An approval that began without fields can have read them after its outcome. No one approved those values. */
+/** An approval that began without fields can have read them after its outcome. No one was shown those values. */
 function wereFieldsReadInTime({ fields, steps }: Approval): boolean {
   const shownFrom = fields?.shownFrom;
   if (shownFrom === undefined) return true;

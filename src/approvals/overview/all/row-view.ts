@@ -116,7 +116,7 @@ function closedSummaryOf(approval: ClosedApproval): ApprovalRow['closed'] {
   // People who voted in an earlier step didn't reject anything.
   const deciding = outcome === 'rejected' ? steps.filter(({ status }) => status === 'rejected') : steps;
   const decided = decidersByStep({ ...approval, steps: deciding }, DECIDING[outcome]);
-  const by = [...new Set(decided.flatMap((step) => step.by))];
+  const by = [...new Set(decided.flatMap((step) => step.by.map(({ id }) => id)))];
   return { outcome, at, by, steps: decided, validUntil, isArchived: shelved?.as === 'archived' };
 }
 

@@ -17,7 +17,9 @@ export async function loadTables(
   const wanted = tablesToRead(approval, facts);
   if (wanted.length === 0) return undefined;
   const { id, version } = approval.definition;
-  const today = findTables(approval, (await definitions.load(id))?.steps ?? []);
+  const latest = await definitions.load(id);
+  const laterVersion = latest?.version === version ? undefined : latest?.version;
+  const today = findTables(approval, latest?.steps ?? []).map((found) => ({ ...found, version: laterVersion }));
   const isFound = ({ position }: { readonly position: number }) => today.some((found) => found.position === position);
   if (wanted.every(isFound)) return today;
 

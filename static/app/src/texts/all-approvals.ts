@@ -139,6 +139,8 @@ export const allApprovalsTexts = {
     definition: (name: string, version: number) => `${name}, version ${version}`,
     originalRequester: (name: string) => `first requested by ${name}`,
     pageVersion: (version: number) => `Page version ${version}`,
+    step: (name: string, version: number | undefined) => (version ? `${name}, from version ${version}` : name),
+    decider: (name: string, delegateOf: string | undefined) => (delegateOf ? `${name} for ${delegateOf}` : name),
   },
   csv: {
     fileName: 'approvals',
@@ -161,7 +163,7 @@ export const allApprovalsTexts = {
       'Approval ID',
       'Definition version',
       'Original requester',
-      'Approved values',
+      'Shown values',
       'Page version',
       'Decided by step',
     ] as const,

@@ -19,7 +19,7 @@ import { Instant } from '../../ui/time';
 import { type ListChoices, orderOf } from '../address';
 import type { Bulk } from '../bulk/use-bulk';
 import { formatAge } from '../duration';
-import { approvedValueLines, deciderLines } from './evidence-text';
+import { deciderLines, shownValueLines } from './evidence-text';
 import styles from './list.module.css';
 import { badgeOf, detailsOf, nameOfRow, taskOf } from './row-text';
 import type { LoadedList } from './use-list';
@@ -115,7 +115,7 @@ function SubjectCell({ row, people }: CellProps): ReactElement {
   );
   const content = joined(
     pageVersion !== undefined && texts.evidence.pageVersion(pageVersion),
-    ...approvedValueLines(row, people),
+    ...shownValueLines(row, people),
   );
   return (
     <>
@@ -130,8 +130,11 @@ function SubjectCell({ row, people }: CellProps): ReactElement {
 
 function DecidersCell({ row, people }: CellProps): ReactElement {
   const { by = [], steps = [] } = row.closed ?? {};
-  const note =
-    steps.length > 1 ? joined(...deciderLines(row, people)) : steps.find(({ name }) => !isUnnamedStep(name))?.name;
+  const needsDetails =
+    steps.length > 1 || steps.some((step) => step.version ?? step.by.some((each) => each.delegateOf));
+  const note = needsDetails
+    ? joined(...deciderLines(row, people))
+    : steps.find(({ name }) => !isUnnamedStep(name))?.name;
   return <PeopleCell ids={by} note={note} people={people} />;
 }
 

@@ -6,7 +6,7 @@ import { loadPeople, type PeopleNames } from '../../people/people';
 import { allApprovalsTexts as texts } from '../../texts/all-approvals';
 import { headingTexts } from '../../texts/heading';
 import { type ListChoices, toListInput } from '../address';
-import { approvedValueLines, deciderLines } from './evidence-text';
+import { deciderLines, shownValueLines } from './evidence-text';
 import { detailsOf, peopleIn, stateOf } from './row-text';
 
 /** Downloads the rows that match the filters. */
@@ -70,7 +70,7 @@ function cellsOf(row: ApprovalRow, people: Pick<PeopleNames, 'nameOf'>, siteUrl:
     row.approvalId,
     String(evidence?.definitionVersion ?? ''),
     evidence?.originalRequester === undefined ? '' : people.nameOf(evidence.originalRequester),
-    approvedValueLines(row, people).join('\n'),
+    shownValueLines(row, people).join('\n'),
     String(evidence?.pageVersion ?? ''),
     deciderLines(row, people).join('\n'),
   ];

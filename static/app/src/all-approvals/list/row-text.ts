@@ -29,7 +29,8 @@ const TONES: Record<ApprovalRow['state'], Tone> = {
 export const peopleIn = ({ requester, open, stuck, closed, reassign, evidence }: ApprovalRow): readonly string[] => [
   requester,
   ...[peopleInWait(open), stuck?.deactivated, closed?.by, evidence?.originalRequester].flatMap((each) => each ?? []),
-  ...peopleInText({ text: evidence?.approvedValues.flat() ?? [] }),
+  ...peopleInText({ text: evidence?.shownValues.flat() ?? [] }),
+  ...(closed?.steps ?? []).flatMap(({ by }) => by.flatMap(({ delegateOf }) => delegateOf ?? [])),
   ...reassign.map(({ from }) => from),
 ];
 
