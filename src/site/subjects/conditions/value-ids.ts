@@ -122,6 +122,8 @@ export function createValueIds(deps: ValueLookupDeps, lookup: ValueLookup): Valu
     },
     async prefetchGoneValues(all, mapIds) {
       const named = all.flatMap((saved) => namedListValuesIn(saved, mapIds));
+      const wantedByField = await lookUpByField(named, async (wanted) => wanted);
+      await lookup.prefetchGone([...wantedByField.values()]);
       await lookUpByField(named, async (wanted) => (isTimeUp(deps.clock) ? undefined : lookup.fetchGone(wanted)));
     },
     async findUnmatchedValues(saved, mapIds, { skipsGroups }) {

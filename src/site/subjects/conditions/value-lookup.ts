@@ -49,6 +49,8 @@ const MAX_CONCURRENT = 4;
 /** One condition can name 2,500 values of a field. */
 const MAX_CONCURRENT_CHECKS = 8;
 const VALUES_PER_CALL = 50;
+/** One more, for the control value. */
+const QUERIES_PER_CALL = VALUES_PER_CALL + 1;
 const MAX_EDIT_SCREENS = 5;
 /** Each search finds at least one more value. Those beyond get their IDs when a work item shows them. */
 const MAX_SEARCHES = 10;
@@ -80,7 +82,7 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
 
   /**
    * Jira's list of fields can lack one that works, so a work item's edit screen has to describe it. If none does, it is
-   * assumed to have a list. `fetchRefused` then finds out whether Jira checks its values.
+   * assumed to have a list. `fetchGone` then finds out whether Jira checks its values.
    */
   async function describeUnlisted(id: string): Promise<ListField | null> {
     const item = (await findItem(`${jqlNameOf(id)} is not EMPTY`)) ?? (await findItem(ANY_ITEM));
@@ -90,41 +92,42 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
   }
 
   /** Undefined if Jira can't say, or doesn't answer for every value. */
-  const fetchGone = lazilyFor(async ({ field, names, ids }: WantedValues): Promise<GoneValues | undefined> => {
-    const jqlName = jqlNameOf(field);
-    const list = isTranslated(field) ? 'searchable' : (await fetchListField(field))?.list;
+  const fetchGone = lazilyFor(async (wanted: WantedValues): Promise<GoneValues | undefined> => {
+    const { field, names, ids } = wanted;
+    const list = await fetchListKind(field);
     if (list === 'groups') return groups.fetchGone(names);
-    if (jqlName === undefined || list !== 'searchable') return undefined;
-    const literals = [...names.map(quote), ...ids.map(quoteUnlessId)];
-    const areRefused = await (await openRefusalCheck(jqlName))(literals);
-    if (areRefused.includes(undefined)) return undefined;
-    const refused = new Set(literals.filter((_, index) => areRefused[index]));
+    if (list === 'searchable' && names.length + ids.length === 0) return { names, ids };
+    const [controlErrors, ...errors] = await fetchErrors(checkingQueries(wanted, list));
+    // An error that doesn't name the value is about something else, such as a field that can't be searched.
+    const checksValues = controlErrors?.some((error) => error.includes(CONTROL_VALUE));
+    if (!checksValues || errors.includes(undefined)) return undefined;
+    // What Jira also says of the control value, such as a warning about the field, is no objection to another.
+    const isRefused = (index: number) => errors[index]?.some((error) => !controlErrors?.includes(error));
     return {
-      names: names.filter((name) => refused.has(quote(name))),
-      ids: ids.filter((id) => refused.has(quoteUnlessId(id))),
+      names: names.filter((_, index) => isRefused(index)),
+      ids: ids.filter((_, index) => isRefused(names.length + index)),
     };
   });
 
-  /** Says for each value of a field whether Jira refuses it, or undefined if it can't say. Asks about each once. */
-  const openRefusalCheck = lazilyFor(async (jqlName: string) =>
-    lazilyForEach(async (literals: readonly string[]) => {
-      const answers = await inParallel(MAX_CONCURRENT_CHECKS, inChunks(VALUES_PER_CALL, literals), async (some) => {
-        const refused = await fetchRefused(jqlName, some);
-        return some.map((literal) => refused?.includes(literal));
-      });
-      return answers.flat();
-    }),
-  );
-
-  async function fetchRefused(jqlName: string, literals: readonly string[]): Promise<readonly string[] | undefined> {
-    const queries = [quote(CONTROL_VALUE), ...literals].map((literal) => `${jqlName} = ${literal}`);
-    const [controlErrors = [], ...errors] = (await unlessRefusedOrUnreadable(jira.fetchQueryErrors(queries))) ?? [];
-    // An error that doesn't name the value is about something else, such as a field that can't be searched.
-    const checksValues = controlErrors.some((error) => error.includes(CONTROL_VALUE));
-    if (!checksValues || errors.length !== literals.length) return undefined;
-    // What Jira also says of the control value, such as a warning about the field, is no objection to this one.
-    return literals.filter((_, index) => errors[index]?.some((error) => !controlErrors.includes(error)));
+  /** Lets several fields share their calls to Jira, as far as those can be made at once. `fetchGone` asks for the rest. */
+  async function prefetchGone(all: readonly WantedValues[]): Promise<void> {
+    const queries = await inParallel(MAX_CONCURRENT, all, async (wanted) =>
+      isTimeUp(ports.clock) ? [] : checkingQueries(wanted, await fetchListKind(wanted.field)),
+    );
+    await fetchErrors(queries.flat().slice(0, MAX_CONCURRENT_CHECKS * QUERIES_PER_CALL));
   }
+
+  const fetchListKind = async (field: string): Promise<ListKind | undefined> =>
+    isTranslated(field) ? 'searchable' : (await fetchListField(field))?.list;
+
+  /** Jira's objections to each query, or undefined if it can't say. Asks about each once. */
+  const fetchErrors = lazilyForEach(async (queries: readonly string[]) => {
+    const answers = await inParallel(MAX_CONCURRENT_CHECKS, inChunks(QUERIES_PER_CALL, queries), async (some) => {
+      const errors = await unlessRefusedOrUnreadable(jira.fetchQueryErrors(some));
+      return some.map((_, index) => (errors?.length === some.length ? errors[index] : undefined));
+    });
+    return answers.flat();
+  });
 
   const findItem = lazilyFor(async (filter: string): Promise<string | undefined> => {
     const search = { jql: `${filter} ORDER BY updated DESC`, fields: ['updated'], limit: 1 };
@@ -226,7 +229,14 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
     return confirmDeletedFields(jira, unlisted, 'asApp');
   }
 
-  return { fetchDeletedFields, fetchListField, fetchGone, fetchOffered, find };
+  return { fetchDeletedFields, fetchListField, fetchGone, prefetchGone, fetchOffered, find };
+}
+
+/** A query for the control value, then one for each name and each ID. None if Jira can't search the field's values. */
+function checkingQueries({ field, names, ids }: WantedValues, list: ListKind | undefined): readonly string[] {
+  const jqlName = jqlNameOf(field);
+  if (jqlName === undefined || list !== 'searchable') return [];
+  return [quote(CONTROL_VALUE), ...names.map(quote), ...ids.map(quoteUnlessId)].map((value) => `${jqlName} = ${value}`);
 }
 
 /** Keeps a query short enough for Jira. */
