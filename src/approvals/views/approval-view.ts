@@ -7,17 +7,16 @@ import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { hasChangedSinceDecision, isPassedByVote, isTrial } from '../core/approval';
 import { isQuestionDropped, type Question } from '../core/commands/questions';
 import { approvedVersionOf, changesUrl, versionWith } from '../core/content/page-versions';
-import { type NotAsked, notAskedIn } from '../core/cover/not-asked';
+import { foreseenInstead, type NotAsked, notAskedIn } from '../core/cover/not-asked';
 import { overdueSince } from '../core/deadlines/overdue';
 import { isDirect } from '../core/direct';
 import type { AdminRole, Approval, Approver, ClosedStep, Decision, Step } from '../core/model';
 import { extraApprovers, tally } from '../core/steps/quorum';
 import { type Seat, seatOf } from '../core/steps/seat';
 import { awayUntil } from '../core/steps/stand-in';
-import { currentApprovers, isUndecided, listsPeople } from '../core/steps/steps';
+import { currentApprovers, isUndecided } from '../core/steps/steps';
 import { countVotes } from '../core/steps/vote';
 import { isRunning } from '../core/steps/waiting';
-import { lacksRow } from '../core/table/rows';
 import { withShownReasons } from '../core/turns/editor-seats';
 import { lacksRequester } from '../core/turns/requester-turns';
 import { editMarkOf, mayVouch } from '../core/turns/vouching';
@@ -52,7 +51,10 @@ import {
  * Turns a stored approval into what the panel and the byline show. `contract.ts` describes the members of the views.
  */
 
-export type ApprovalContext = Omit<StepContext, 'aboutOf' | 'awayUntil' | 'notAsked' | 'stuck' | 'subject'> & {
+export type ApprovalContext = Omit<
+  StepContext,
+  'aboutOf' | 'awayUntil' | 'instead' | 'notAsked' | 'stuck' | 'subject'
+> & {
   readonly may: AllowedActionsView;
   readonly viewer?: AccountId;
   /** The viewer's role, if it has been looked up. */
@@ -110,6 +112,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
       ...toStepView(withShownReasons(approval, step), index, {
         ...stepContext,
         notAsked: notAskedIn(approval, index, (id) => hasAsked(context.noticeOf(index, id))),
+        instead: foreseenInstead(approval, index),
       }),
       ...toStuckView(approval, index, context),
       missing: missingPeopleIn(approval, step),
@@ -225,6 +228,8 @@ type StepContext = Pick<Approval, 'due' | 'subject'> & {
   readonly stuck?: string | undefined;
   awayUntil(id: PersonId, step: Step): Instant | undefined;
   readonly notAsked: readonly NotAsked[];
+  /** Set if the step hasn't opened, and will ask its `instead`. */
+  readonly instead: readonly PersonId[] | undefined;
   /** The request that was sent to this person for this step. */
   noticeOf(step: number, id: PersonId): Notification | undefined;
   /** The comment on the decision with this sequence number. */
@@ -246,13 +251,13 @@ function toStepView(step: Step, index: number, context: StepContext): StepView {
     together: step.together,
     state: step.status,
     isRetired: step.row?.isRetired,
-    asks: people === 0 ? unlistedAsksText(step) : asksText(step.asks, people),
+    asks: people === 0 ? unlistedAsksText(step, context) : asksText(step.asks, people),
     quorum: quorumText(step.quorum, quorum) + extraApproversText(extraCount),
     approved,
     needed,
     needsAnyOne: needsAnyOne(step) || undefined,
     planned: plannedApproverOf(step),
-    approvers: step.approvers.map((approver) => toApproverView(approver, { step, index }, context)),
+    approvers: toApproverViews(step, index, context),
     excluded: neverAsked(step).map((person) => ({
       id: person.id,
       because: excludedText(person, context.subject.kind),
@@ -265,10 +270,18 @@ function toStepView(step: Step, index: number, context: StepContext): StepView {
 }
 
 /** For a step that lists no one who can be asked. */
-function unlistedAsksText(step: Step): string {
-  const { status, asks, instead } = step;
-  const willAskInstead = status === 'waiting' && instead !== undefined && listsPeople(step) && !lacksRow(step);
-  return willAskInstead ? `${asksText(instead)} instead` : asksText(asks);
+function unlistedAsksText({ asks, instead }: Step, context: StepContext): string {
+  return instead && context.instead ? `${asksText(instead, context.instead.length)} instead` : asksText(asks);
+}
+
+function toApproverViews(step: Step, index: number, context: StepContext): readonly ApproverView[] {
+  const { instead = [] } = context;
+  return [
+    ...step.approvers
+      .filter(({ id }) => !instead.includes(id))
+      .map((approver) => toApproverView(approver, { step, index }, context)),
+    ...instead.map((id): ApproverView => ({ id, delegates: [], isInstead: true })),
+  ];
 }
 
 function needsAnyOne(step: Step): boolean {

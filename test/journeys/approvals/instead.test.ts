@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, type PersonName, type Place, step } from '../../support/story';
 
 const { ben, cleo } = PEOPLE;
@@ -79,7 +80,51 @@ describe('“If no one is left, ask…”', () => {
     const story = await openStory();
     await story.define('Order', [anyOf('Manager', ['ben']), anyOf('Budget', ['ada'], OR_CLEO)]);
 
-    expect((await story.start('Order')).steps[1]).toMatchObject({ state: 'waiting', asks: '1 person instead' });
+    expect((await story.start('Order')).steps[1]).toMatchObject({
+      state: 'waiting',
+      approvers: [{ id: PEOPLE.ada.accountId }, { id: cleo.accountId, isInstead: true }],
+    });
+  });
+
+  it('isn’t announced if its person is excluded too', async () => {
+    const story = await openStory();
+    const instead = { type: 'user', people: [PEOPLE.ada.accountId] };
+    await story.define('Order', [anyOf('Manager', ['ben']), anyOf('Budget', ['ada'], { instead })]);
+
+    expect((await story.start('Order')).steps[1]).toMatchObject({ asks: '1 person', approvers: [{}] });
+  });
+
+  it.each([
+    ['before', 0],
+    ['after', 26],
+  ])('gives way to a leaver’s successor %s Baton has noticed the deactivation', async (_when, hours) => {
+    const story = await openStory();
+    await story.define('Order', [anyOf('Budget', ['ben'], OR_CLEO)]);
+    const places = [{ kind: 'approval', id: (await story.start('Order')).id }];
+    story.sandbox.jira.setActive(ben.accountId, false);
+    story.sandbox.clock.advance(hours * 3_600_000);
+    await story.hours(1);
+    expect(story.requests('cleo')).toHaveLength(hours === 0 ? 0 : 1);
+    const { rows } = accepted(await story.admin('person/approvals', { accountId: ben.accountId }));
+    expect(rows).toMatchObject([{ isNeeded: false, isStuck: false }]);
+
+    const replacement = {
+      person: ben.accountId,
+      to: PEOPLE.dev.accountId,
+      reason: 'Left',
+      places,
+      requestId: 'request-1',
+    };
+    accepted(await story.admin('replacement/start', replacement));
+    await story.settle(10);
+
+    expect(accepted(await story.admin('replacement/status', { person: ben.accountId }))).toMatchObject({ replaced: 1 });
+    expect(story.messages('cleo').map(wordsOf)).toEqual(
+      hours === 0 ? [] : [expect.stringContaining('no longer an approver')],
+    );
+    expect(await story.inbox('cleo')).toEqual([]);
+    expect(await story.inbox('dev')).toHaveLength(1);
+    expect(accepted(await story.decide('dev', 'approve')).state).toBe('approved');
   });
 
   it('is named to the definition’s owner when a step is stuck without it', async () => {

@@ -104,6 +104,39 @@ it('asks for a changed value from today’s table, or from the first one once th
   expect((await story.approval()).outdated).toBe(false);
   await setDepartment(MARKETING);
   expect((await story.approval()).missing).toContain('step “Budget (Warehouse)” was approved for another value');
+  expect(wordsOf(story.message('ada'))).toContain(
+    'must be approved again: the field that chooses the approvers no longer has the same value',
+  );
+});
+
+it('promises no later request to the approver of a former row, or to her delegate', async () => {
+  const story = await open();
+  const setDepartment = async (value: object) => {
+    await story.editItem(SHOP_1.id, PEOPLE.ada.accountId, { [DEPARTMENT.id]: value });
+    await story.settle(10);
+  };
+  const budget = tableOf(DEPARTMENT, { Engineering: users('cleo'), Marketing: users('dev') });
+  const terms = { changes: { onChange: 'ask-again' } };
+  await story.define('Order', [step(['dev'], { name: 'Manager' }), budget], { terms });
+  const from = story.sandbox.clock.now();
+  await story.own('delegations/save', 'cleo', {
+    from,
+    until: from + 1e8,
+    definitions: 'all',
+    to: [PEOPLE.ben.accountId],
+  });
+  await setDepartment(ENGINEERING);
+  await story.start('Order');
+  accepted(await story.decide('dev', 'approve'));
+  await story.settle(10);
+  const texts = () => (['cleo', 'ben'] as const).map((who) => wordsOf(story.message(who)));
+
+  await story.editItem(SHOP_1.id, PEOPLE.ada.accountId, { summary: 'Two laptops' });
+  await story.settle(10);
+  for (const text of texts()) expect(text).toContain('Baton will ask again');
+
+  await setDepartment(MARKETING);
+  for (const text of texts()) expect(text).toContain('no longer an approver');
 });
 
 it('makes the same calls with 200 rows as with two, and a click makes those of a step without a table', async () => {

@@ -2,6 +2,7 @@ import { type Instant, isExternal, type PersonId } from '../../../base/shared/br
 import { err, ok, type Result } from '../../../base/shared/result';
 import { may, mayMakeOutsiders, type Role, roleForGivingSeat } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
+import { withoutNeedlessInstead } from '../cover/instead';
 import { MAX_PEOPLE } from '../definition';
 import { type Approval, type CommandCaller, MAX_REASON_CHARS, type OpenStep, type PendingApproval } from '../model';
 import { objectorsOf } from '../steps/chosen';
@@ -10,7 +11,7 @@ import { countSeats, hasEmptySeat } from '../steps/quorum';
 import { exclusionRefusal } from '../steps/seat';
 import { countPeople, currentApprovers, deciderOf, LOOKUP_DUE } from '../steps/steps';
 import { firstRoundOf, handOver, withApprover } from '../steps/succession';
-import { nextVacancyIn, reassignableSeat } from '../steps/vacancies';
+import { coveredLeaversIn, nextVacancyIn, reassignableSeat } from '../steps/vacancies';
 import { type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../transition';
 import { checkReminder, findOpenStep } from './checks';
 import { withChosenStep } from './remove-approver';
@@ -75,7 +76,9 @@ export function reassign(
     space: spaceOf(approval, giver.value),
     byAdmin: allowsOutsider(approval, step, by) || undefined,
   };
-  const next = withChangedApprovers(approval, command, handOver(step, seat, handover, at));
+  const handed = handOver(step, seat, handover, at);
+  const changed = coveredLeaversIn(step).includes(from) ? withoutNeedlessInstead(approval, index, handed, at) : handed;
+  const next = withChangedApprovers(approval, command, changed);
   const evaluated = reevaluateStep(next, index, { at, by: SYSTEM });
   return ok({
     next: evaluated.next,

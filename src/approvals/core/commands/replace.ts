@@ -2,6 +2,7 @@ import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { may } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
+import { withoutNeedlessInstead } from '../cover/instead';
 import type { ApprovalEvent } from '../event';
 import {
   type Approval,
@@ -13,6 +14,7 @@ import {
 } from '../model';
 import {
   dependsOn,
+  isCoveredIn,
   isToBeTold,
   obstacleIn,
   obstacleToRole,
@@ -148,12 +150,12 @@ function replaceRole(
 ): PendingApproval {
   const step = approval.steps[heldRole.step];
   if (step === undefined) return approval;
-  if (heldRole.role !== 'approver' || !isOnlyListedIn(step, command))
-    return withStep(
-      approval,
-      heldRole.step,
-      withLookupDue(replaceInStep(step, heldRole, command, at), heldRole, command),
-    );
+  if (heldRole.role !== 'approver' || !isOnlyListedIn(step, command)) {
+    const replaced = withLookupDue(replaceInStep(step, heldRole, command, at), heldRole, command);
+    const wasCovered = heldRole.role === 'approver' && isCoveredIn(step, command.from);
+    const changed = wasCovered ? withoutNeedlessInstead(approval, heldRole.step, replaced, at) : replaced;
+    return withStep(approval, heldRole.step, changed);
+  }
 
   const approvers = step.approvers.map((seat) => ({ ...seat, id: substituteId(seat.id, command) }));
   const chosen = approval.chosen?.map((choice) =>

@@ -1,11 +1,12 @@
-import type { PersonId } from '../../../base/shared/brand';
+import type { Instant, PersonId } from '../../../base/shared/brand';
 import type { Staffing } from '../command';
 import type { Approval, Approver, ExcludedPerson, Step } from '../model';
 import { answersAsEditor } from '../steps/editor-answers';
 import { eligibleStaffing } from '../steps/eligibility';
-import { mergeApprovers } from '../steps/merge-approvers';
+import { dropOrBarApprover, mergeApprovers } from '../steps/merge-approvers';
 import { areEnough, countSeats, isInsteadSeat, needsAllToAgree, seatsIn, seatsOnOpening } from '../steps/quorum';
 import { hasInsteadSeats } from '../steps/steps';
+import { countOwnVacancies, hasAnswered, hasInsteadActed, isInsteadStandingBy } from '../steps/vacancies';
 import { lacksRow } from '../table/rows';
 import { askedEditorsOf, withEditorsMarked } from '../turns/asked-editors';
 import { authorsToSpare } from './spared-people';
@@ -28,7 +29,7 @@ export function mayAskInstead(approval: Approval, index: number, own: Staffing):
   if (step?.instead === undefined || lacksRow(step)) return false;
   const eligible = eligibleStaffing(approval, index, own);
   if (eligible.problem !== undefined && !NO_ONE_LEFT.includes(eligible.problem)) return false;
-  return haveActed(step) || !areOwnApproversEnough({ approval, index, step }, eligible);
+  return hasInsteadActed(step) || !areOwnApproversEnough({ approval, index, step }, eligible);
 }
 
 /** Whether the step is stuck for a reason that the option would have prevented. */
@@ -110,13 +111,23 @@ function dispensableAuthors({ approval, index, step }: Position): readonly Exclu
   return authorsToSpare(approval, index).filter(({ id }) => !staying.includes(id));
 }
 
-/** Includes an objection that a new round has cleared, or that Baton had to refuse. */
-const hasAnswered = ({ decision, hasObjected, objectedIn }: Approver): boolean =>
-  decision !== undefined || hasObjected === true || objectedIn !== undefined;
-
-/** Once one of them has answered or passed their seat on, they all stay, even if the step's own approvers are back. */
-const haveActed = ({ approvers }: Step): boolean =>
-  approvers.some((seat) => seat.isInstead && (hasAnswered(seat) || seat.left?.reason === 'reassigned'));
+/**
+ * Called after a leaver's seat was handed over. The people of `instead` leave at once if that makes the step's own
+ * approvers enough. A lookup would be too late: it would take their seats for ones that have to be filled.
+ */
+export function withoutNeedlessInstead<S extends Step>(approval: Approval, index: number, step: S, at: Instant): S {
+  if (!isInsteadStandingBy(step)) return step;
+  const approvers = step.approvers.map((seat) =>
+    seat.isInstead && seat.left === undefined ? dropOrBarApprover(seat, undefined, at) : seat,
+  );
+  const seats = seatsIn(approvers);
+  const places = Math.max(
+    seats.length,
+    Math.min(step.places ?? countSeats(step), seats.length + countOwnVacancies(step)),
+  );
+  const authors = dispensableAuthors({ approval, index, step }).map(({ id }) => id);
+  return canMeetQuorum(step, { seats, places }, authors) ? { ...step, approvers, places } : step;
+}
 
 function areOwnApproversEnough(position: Position, own: Staffing): boolean {
   const { step } = position;

@@ -1,7 +1,8 @@
 import type { PersonId } from '../../../base/shared/brand';
 import type { Approval, Approver, ExcludedPerson, Step } from '../model';
 import { excludedDeciders } from '../steps/eligibility';
-import { exclusionReason, isUndecided, listsPeople, toOpenStep } from '../steps/steps';
+import { currentApprovers, exclusionReason, isUndecided, listsPeople, toOpenStep } from '../steps/steps';
+import { lacksRow } from '../table/rows';
 import { isAskedAsEditor } from '../turns/asked-editors';
 import { shownReason } from '../turns/editor-seats';
 import { aboutToBeSpared, ranksToSpare } from './spared-people';
@@ -59,6 +60,21 @@ function notAskedOnOpening(approval: Approval, index: number, step: Step): reado
     (person) => reasons.find(({ id }) => id === person) ?? [],
   );
   return [...excluded, ...spared.map((person): NotAsked => ({ ...person, mayBeAsked: true }))];
+}
+
+/**
+ * Whom of `instead` a later step will ask, because the record rules out everyone whom it lists. It is undefined if the
+ * step won't fall back on them, and has no people if they are a group.
+ */
+export function foreseenInstead(approval: Approval, index: number): readonly PersonId[] | undefined {
+  const step = approval.steps[index];
+  if (approval.status !== 'pending' || step?.status !== 'waiting' || step.instead === undefined) return undefined;
+  if (!listsPeople(step) || lacksRow(step) || step.quorum.type === 'named') return undefined;
+  const ruledOut = notAskedOnOpening(approval, index, step).filter(({ mayBeAsked }) => !mayBeAsked);
+  if (!currentApprovers(step).every((seat) => ruledOut.some(({ id }) => id === seat.id))) return undefined;
+  if (step.instead.type !== 'user') return [];
+  const people = step.instead.people.filter((id) => foreseenExclusion(approval, index, step, id) === undefined);
+  return people.length === 0 ? undefined : people;
 }
 
 function foreseenExclusion(

@@ -2,7 +2,7 @@ import type { Instant, PersonId } from '../../../base/shared/brand';
 import type { Approval, Approver, Step } from '../model';
 import { isForFormerReporter } from './reporter';
 import { askLater } from './round';
-import { currentApprovers, isConsent, isObjection, isRejectingOption } from './steps';
+import { currentApprovers, deciderOf, isConsent, isDelegate, isObjection, isRejectingOption } from './steps';
 import { replaceInQuorum } from './succession';
 
 /**
@@ -22,6 +22,19 @@ const isForeign = (approval: Approval, seat: Approver): boolean =>
 /** A person who objected in another space stays listed, but has no rights from that seat. Nor has an editor. */
 export const hasSeatHere = (approval: Approval, step: Step, person: PersonId): boolean =>
   currentApprovers(step).some((seat) => seat.id === person && !seat.isEditor && !isForeign(approval, seat));
+
+/**
+ * Whether a step that isn't open still has a seat for the person, as an approver or a delegate. A delegation counts if
+ * it ran at the approval's last lookup.
+ */
+export function keepsSeatForLater(approval: Approval, step: Step, person: PersonId): boolean {
+  const lookedUpAt = Math.max(0, ...approval.steps.map((each) => ('staffedAt' in each ? each.staffedAt : 0)));
+  return currentApprovers(step).some(
+    (seat) =>
+      !isForeign(approval, seat) &&
+      (seat.id === person || deciderOf(seat) === person || isDelegate(seat, person, lookedUpAt)),
+  );
+}
 
 /** The seats that don't count here. An objection stands wherever it was made. */
 const foreignSeatsIn = (approval: Approval, step: Step): readonly Approver[] =>

@@ -5,8 +5,8 @@ import type { Approval, Approver, Step } from '../model';
 import { type QuorumInput, quorumResultOf } from './quorum';
 import { isToBeTold, neededIn, roleOutsideSteps } from './replaceable';
 import { actingRequester } from './stand-in';
-import { currentApprovers, isEscalatedTo, isUndecided } from './steps';
-import { requiredBy, vacatedIn } from './vacancies';
+import { currentApprovers, hasInsteadSeats, isEscalatedTo, isUndecided } from './steps';
+import { coveredLeaversIn, requiredBy, vacatedIn } from './vacancies';
 
 /** Where approvals and definitions depend on a person. */
 
@@ -106,7 +106,7 @@ function holdersIn(step: Step): readonly Holder[] {
       const delegates = awaited.flatMap((seat) => seat.delegates).filter(({ until }) => until > step.staffedAt);
       return [
         ...toHolders('approver', idsOf(awaited)),
-        ...toHolders('vacated', vacatedIn(step)),
+        ...toHolders('vacated', [...vacatedIn(step), ...coveredLeaversIn(step)]),
         // With a `successor`, a new round would ask that person instead.
         ...toHolders('decided', idsOf(seats.filter(({ decision, successor }) => decision && !successor))),
         ...toHolders('delegate', idsOf(delegates)),
@@ -148,16 +148,25 @@ export function isNeeded(step: Step, role: StepRole, person: PersonId): boolean 
     case 'escalation':
       return false;
     case 'later':
-      return cannotPassWithout(step, person);
+      return cannotPassWithout(step, person) && !wouldInsteadCover(step);
     case 'approver':
     case 'vacated': {
       const clock = 'clock' in step ? step.clock : undefined;
       const canAnotherDecideAlone = step.approvers.some(
         (seat) => seat.id !== person && isUndecided(seat) && isEscalatedTo({ clock }, seat),
       );
-      return !canAnotherDecideAlone && cannotPassWithout(step, person);
+      return !canAnotherDecideAlone && cannotPassWithout(step, person) && !wouldInsteadCover(step);
     }
   }
+}
+
+/** Whether the people of `instead` can still join and fill a seat. Only a lookup can tell that none of them is active. */
+function wouldInsteadCover(step: Step): boolean {
+  const { instead, quorum, excluded } = step;
+  if (instead === undefined || quorum.type === 'named' || hasInsteadSeats(step)) return false;
+  if (step.status === 'open' && step.deadlock !== undefined) return false;
+  const taken = [...currentApprovers(step), ...excluded];
+  return instead.type !== 'user' || instead.people.some((person) => !taken.some(({ id }) => id === person));
 }
 
 function cannotPassWithout(step: QuorumInput & Pick<Step, 'vote'>, person: PersonId): boolean {

@@ -9,7 +9,14 @@ import { exclusionRefusal } from './seat';
 import { actingRequester, requestersOf } from './stand-in';
 import { countPeople, currentApprovers, deciderOf, isDelegate, isUndecided, listsPeople } from './steps';
 import { hasSeatIn, heirOf } from './succession';
-import { isStuckForLackOfPeople, requiredBy, vacatedIn } from './vacancies';
+import {
+  coveredLeaversIn,
+  formerOwnSeatsIn,
+  isInsteadStandingBy,
+  isStuckForLackOfPeople,
+  requiredBy,
+  vacatedIn,
+} from './vacancies';
 
 /**
  * The rules of "Replace everywhere", with which a Jira admin hands a person's work (`from`) to a successor (`to`):
@@ -69,6 +76,7 @@ function isMissedIn(step: Step, person: AccountId): boolean {
   if (entry?.left?.reason === 'reassigned' || entry?.left?.reason === 'removed') return false;
   // Their deactivation has left a seat empty, or the quorum names them.
   if (vacatedIn(step).includes(person) || requiredBy(step.quorum).includes(person)) return true;
+  if (isCoveredIn(step, person)) return true;
   if (step.status !== 'open') return false;
   if (entry?.added === 'escalation') {
     // Only the latest level needs a successor, and only if no one is left to decide for it.
@@ -79,6 +87,17 @@ function isMissedIn(step: Step, person: AccountId): boolean {
   if (entry !== undefined) return step.deadlock !== undefined && hasEmptySeat(step);
   // A deactivated person who was never asked is missed only if the step has no one else.
   return inactiveCandidates(step).some(({ id }) => id === person) && currentApprovers(step).length === 0;
+}
+
+/** Whether the people of `instead` stand by for the person, who was deactivated or has dropped out of the step's group. */
+export function isCoveredIn(step: Step, person: AccountId): boolean {
+  if (coveredLeaversIn(step).includes(person)) return true;
+  if (step.status !== 'open' || !isInsteadStandingBy(step)) return false;
+  const leftAt = formerOwnSeatsIn(step).find(({ id }) => id === person)?.left?.at;
+  const isAccountedFor =
+    step.excluded.some(({ id }) => id === person) ||
+    currentApprovers(step).some(({ inPlaceOf }) => inPlaceOf === person);
+  return leftAt !== undefined && leftAt > step.openedAt && !isAccountedFor;
 }
 
 /** A person who has a seat hands that over. Listing their successor too would give the seat a second vote. */
@@ -226,7 +245,12 @@ export function obstacleToRole(
  */
 function hasConflictingRole({ steps }: Approval, step: Step, heldRole: ReplaceableRole, swap: Substitution): boolean {
   const { to } = swap;
-  if (isApproving(heldRole)) return hasSeatOrDelegationIn(step, swap) || steps.some((anyStep) => hasSayIn(anyStep, to));
+  if (isApproving(heldRole)) {
+    // A person of `instead` who stands by for the leaver exchanges that seat for the leaver's.
+    const approvers = step.approvers.filter(({ id, isInstead }) => !isInstead || id !== to);
+    const ownStep = isCoveredIn(step, swap.from) ? { ...step, approvers } : step;
+    return hasSeatOrDelegationIn(ownStep, swap) || steps.some((each) => hasSayIn(each === step ? ownStep : each, to));
+  }
   if (heldRole.role !== 'escalation') return false;
   return escalationTargetsOf(step).includes(to) || currentApprovers(step).some(({ id }) => id === to);
 }

@@ -1,8 +1,8 @@
 import type { PersonId } from '../../../base/shared/brand';
 import type { Quorum } from '../definition';
 import type { Approver, Step } from '../model';
-import { hasEmptySeat, inactiveCandidates, namesEachPerson } from './quorum';
-import { currentApprovers } from './steps';
+import { hasEmptySeat, inactiveCandidates, isInsteadSeat, namesEachPerson } from './quorum';
+import { currentApprovers, hasInsteadSeats } from './steps';
 
 /**
  * A step keeps its number of seats when an approver is deactivated. If Ana and Ben must both approve, and Ben is
@@ -32,6 +32,43 @@ export function vacatedIn(step: Step): readonly PersonId[] {
   ].map(({ id }) => id);
 }
 
+/** Includes an objection that a new round has cleared, or that Baton had to refuse. */
+export const hasAnswered = ({ decision, hasObjected, objectedIn }: Approver): boolean =>
+  decision !== undefined || hasObjected === true || objectedIn !== undefined;
+
+/** Once a person of `instead` has answered or passed their seat on, they all stay, even if the own approvers are back. */
+export const hasInsteadActed = ({ approvers }: Step): boolean =>
+  approvers.some((seat) => seat.isInstead && (hasAnswered(seat) || seat.left?.reason === 'reassigned'));
+
+/** Whether the people of `instead` are in the step, but would still give way to its own approvers. */
+export const isInsteadStandingBy = (step: Step): boolean => hasInsteadSeats(step) && !hasInsteadActed(step);
+
+/** The deactivated approvers whose seats the people of `instead` fill until a successor takes them. */
+export function coveredLeaversIn(step: Step): readonly PersonId[] {
+  if (!isInsteadStandingBy(step)) return [];
+  const dropped = formerOwnSeatsIn(step).filter(({ left }) => left?.reason === 'inactive');
+  return [...dropped, ...neverAskedLeaversIn(step)].map(({ id }) => id).filter((id) => !isFilledByHand(step, id));
+}
+
+/** How many seats the step's own approvers have left empty. It may count too many, but never too few. */
+export const countOwnVacancies = (step: Step): number =>
+  [...formerOwnSeatsIn(step), ...neverAskedLeaversIn(step)].filter(({ id }) => !isFilledByHand(step, id)).length;
+
+/** The step's own seats that ended without an admin's doing. */
+export const formerOwnSeatsIn = (step: Step): readonly Approver[] =>
+  step.approvers.filter((seat) => {
+    const hasEnded = seat.left?.reason === 'inactive' || seat.left?.reason === 'no-longer-named';
+    return hasEnded && seat.added !== 'escalation' && !isInsteadSeat(step, seat);
+  });
+
+const neverAskedLeaversIn = (step: Step): Step['excluded'] =>
+  namesEachPerson(step.asks)
+    ? inactiveCandidates(step).filter(({ id }) => !step.approvers.some((seat) => seat.id === id))
+    : [];
+
+const isFilledByHand = (step: Step, person: PersonId): boolean =>
+  currentApprovers(step).some(({ inPlaceOf }) => inPlaceOf === person);
+
 export const hasNoSeat = (step: Step): boolean => currentApprovers(step).length + vacatedIn(step).length === 0;
 
 /**
@@ -56,7 +93,12 @@ export function heldOrVacatedSeat(step: Step, person: PersonId): Approver | unde
 
 /** Everyone whose seat an admin can give to someone else, as long as it has no decision. */
 export const reassignableIn = (step: Step): readonly PersonId[] => [
-  ...new Set([...currentApprovers(step).map(({ id }) => id), ...vacatedIn(step), ...requiredButNotAsked(step)]),
+  ...new Set([
+    ...currentApprovers(step).map(({ id }) => id),
+    ...vacatedIn(step),
+    ...coveredLeaversIn(step),
+    ...requiredButNotAsked(step),
+  ]),
 ];
 
 export function reassignableSeat(step: Step, person: PersonId): Approver | undefined {

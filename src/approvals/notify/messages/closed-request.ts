@@ -6,6 +6,7 @@ import { undoableUntil } from '../../core/approval';
 import { withdraw } from '../../core/commands/withdraw';
 import { customerOf } from '../../core/customer';
 import type { Approval, Decision, Step } from '../../core/model';
+import { keepsSeatForLater } from '../../core/steps/foreign-seats';
 import { decisionOf } from '../../core/steps/seat';
 import { actingRequester } from '../../core/steps/stand-in';
 import { changeRequestIn, isUndecided, readersOf } from '../../core/steps/steps';
@@ -119,9 +120,16 @@ export function messageForAllReaders(source: MessageSource, step: Step): Approva
   return { ...say(source, type, { person, requester }), details: [] };
 }
 
+const willAskLater = ({ status }: Step): boolean =>
+  status === 'waiting' || status === 'resolving' || status === 'returned';
+
 /** Explains why the reader has nothing to decide. */
 export function noDecisionMessage(source: MessageSource, step: Step, reader: PersonId): ApprovalMessage {
-  const shared = messageForAllReaders(source, step);
+  const { approval } = source;
+  // While the step waits to ask, the shared message promises a request, which only those with a seat will get.
+  const isPromise = approval.status === 'pending' && approval.outdatedAt === undefined && willAskLater(step);
+  const hasLostSeat = isPromise && !keepsSeatForLater(approval, step, reader);
+  const shared = hasLostSeat ? undefined : messageForAllReaders(source, step);
   if (shared !== undefined) return shared;
   if (step.status === 'left-out') return droppedStepMessage(source, step);
   const ownDecision = decisionOf(step, reader);
@@ -157,7 +165,8 @@ export function withoutOwnDecision(source: MessageSource, step: Step, reader: Pe
   const hasEditorSeat = step.approvers.some(({ id, isEditor }) => id === reader && isEditor);
   if (seatDecision === undefined && !hasEditorSeat && isExcludedForEdit(source.approval, step, reader))
     return say(source, 'removed-editor');
-  if (seatDecision === undefined) return say(source, step.status === 'open' ? 'removed' : 'step-closed');
+  if (seatDecision === undefined)
+    return say(source, step.status === 'open' || willAskLater(step) ? 'removed' : 'step-closed');
   const approver = seatDecision.decider === seatDecision.id ? undefined : nameFor(reader, seatDecision.id);
   return say(source, 'decided-by-other', { person: seatDecision.decider, approver });
 }

@@ -44,9 +44,9 @@ export const editWaiting = (source: MessageSource): ApprovalMessage =>
   source.approval.changed ? sayChanged(source, 'edit-waiting') : say(source, 'edit-waiting');
 
 const WHY_NEEDED_AGAIN = {
-  space: 'after a move to another space',
-  reporter: 'for the new reporter',
-  value: 'for a new value',
+  space: 'became necessary again after a move to another space',
+  reporter: 'became necessary again for the new reporter',
+  value: 'must be approved again: the field that chooses the approvers no longer has the same value',
 };
 
 /** An approval is outdated either because its content was edited, or because it lacks steps that are needed now. */
@@ -61,8 +61,8 @@ export function outdated(source: MessageSource): ApprovalMessage {
 function outdatedByMissingSteps(source: MessageSource, missingSteps: readonly number[]): ApprovalMessage {
   const { approval } = source;
   const cause = approvedForOther(approval, missingSteps);
-  const again = cause ? ` again ${WHY_NEEDED_AGAIN[cause]}` : '';
-  const missing = approval.byRule ? RULE_UNMET : `${stepsText(approval, missingSteps)} became necessary${again}`;
+  const need = cause ? WHY_NEEDED_AGAIN[cause] : 'became necessary';
+  const missing = approval.byRule ? RULE_UNMET : `${stepsText(approval, missingSteps)} ${need}`;
   const buildMessage = approval.changed ? sayChanged : say;
   return {
     ...buildMessage(source, 'outdated-incomplete', { missing }),

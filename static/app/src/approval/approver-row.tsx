@@ -53,7 +53,7 @@ function approverFacts(approver: ApproverView, step: StepView, people: PeopleNam
     hasEdited && left === undefined && texts.hasEdited,
     hasEdited && !onTop && decision?.kind === 'vote' && texts.voteOnTop,
     away && awayText(away),
-    ...originFacts(approver, people),
+    ...originFacts(approver, step, people),
     onTop && left === undefined && (decision?.kind === 'vote' ? texts.voteOnTop : texts.onTop),
     ...delegates.map(({ id, until }) => texts.delegate(people.nameOf(id), formatDay(until - 1))),
   ];
@@ -61,9 +61,10 @@ function approverFacts(approver: ApproverView, step: StepView, people: PeopleNam
 
 const originFacts = (
   { added, called, predecessor, isInstead, left }: ApproverView,
+  { state }: StepView,
   { nameOf }: PeopleNames,
 ): readonly Fact[] => [
-  isInstead && left === undefined && texts.isInstead,
+  isInstead && left === undefined && (state === 'waiting' ? texts.willBeInstead : texts.isInstead),
   predecessor && texts.inPlaceOf(nameOf(predecessor.id), predecessor.hasLeft),
   called === undefined
     ? added && texts.added[added]

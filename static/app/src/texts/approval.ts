@@ -194,6 +194,7 @@ export const stepTexts = {
   onTop: 'Needed in addition to the others',
   hasEdited: 'Edited the content',
   isInstead: 'Asked because too few other approvers are left',
+  willBeInstead: 'Will be asked because too few other approvers are left',
   voteOnTop: 'Counts only for an option that rejects',
   added: { 'by-hand': 'Added by hand', escalation: 'Asked because the step is late; decides alone' },
   away: (day?: string) => (day === undefined ? 'Not available' : `Not available, back on ${day}`),

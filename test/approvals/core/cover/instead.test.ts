@@ -4,7 +4,8 @@ import type { NewApproval } from '../../../../src/approvals/core/commands/start'
 import { mayAskInstead, withInsteadFound } from '../../../../src/approvals/core/cover/instead';
 import type { Quorum, StepDefinition } from '../../../../src/approvals/core/definition';
 import type { Approval } from '../../../../src/approvals/core/model';
-import { peopleInApproval } from '../../../../src/approvals/core/steps/person-references';
+import { isNeeded, peopleInApproval } from '../../../../src/approvals/core/steps/person-references';
+import { dependsOn, obstacleIn } from '../../../../src/approvals/core/steps/replaceable';
 import { askNow } from '../../../../src/approvals/core/steps/round';
 import { staffingOf } from '../../../../src/approvals/core/steps/staffing';
 import { currentApprovers, LOOKUP_DUE } from '../../../../src/approvals/core/steps/steps';
@@ -246,5 +247,65 @@ describe('Replace everywhere', () => {
     const replay = play(budget([BEN]), [lookup([BEN]), replacement, lookup([BEN, CLEO], { instead: [] })], BENS_ITEM);
 
     expect(askedIn(replay)).toEqual([CLEO]);
+  });
+});
+
+describe('the seat of a leaver', () => {
+  const handover = { by: ADMIN, from: BEN, to: CLEO, reason: 'Left' };
+  const replace = { ...handover, type: 'replace', involved: {} } as const;
+  const reassign = { ...handover, type: 'reassign', step: 0, active: true } as const;
+  const site = { ...BOTH, gone: [BEN] };
+
+  describe.each([replace, reassign])('after a $type', (command) => {
+    it.each(Object.entries(QUORUMS))('goes to the successor alone under %s', (_type, quorum) => {
+      for (const before of [[], [lookup([BEN], BOTH)]]) {
+        const handed = play(budget([BEN], { quorum }), [...before, lookup([BEN], site), command]);
+        const after = replayed(handed, [lookup([CLEO], site)]);
+
+        expect([askedIn(handed), askedIn(after)]).toEqual([[CLEO], [CLEO]]);
+        expect(replayed(after, [decision(CLEO)]).next.status).toBe('approved');
+      }
+    });
+
+    it('leaves the people of “instead” in place of a second leaver', () => {
+      const both = { ...BOTH, gone: [ADA, BEN] };
+      const commands = [lookup([ADA, BEN], BOTH), lookup([ADA, BEN], both), command, lookup([ADA, CLEO], both)];
+      const replay = play(budget([ADA, BEN], { quorum: ALL }), [...commands, decision(CLEO)]);
+
+      expect(askedIn(replay)).toEqual([CFO, CEO, CLEO]);
+      expect(replay.next.status).toBe('pending');
+    });
+  });
+
+  it('can go to a person of “instead”', () => {
+    const joined = play(budget([BEN], { quorum: ALL }), [lookup([BEN], site)]);
+
+    expect(obstacleIn(joined.next, { from: BEN, to: CFO }, {})).toBeUndefined();
+    expect(askedIn(replayed(joined, [{ ...replace, to: CFO }, lookup([CFO], site)]))).toEqual([CFO]);
+  });
+
+  it('passes on if they have dropped out of their group', () => {
+    const step = budget([], { asks: { type: 'group', groups: [{ id: 'budget', name: 'budget' }] } });
+
+    const { next } = play(step, [lookup([BEN])]);
+    const openedEarlier: Approval = { ...next, steps: next.steps.map((open) => ({ ...open, openedAt: START - 1 })) };
+
+    expect(askedIn(replayed({ next: openedEarlier, events: [] }, [lookup([]), replace]))).toEqual([CLEO]);
+  });
+
+  it('isn’t offered once a person of “instead” has answered, nor for a person whom the step excludes', () => {
+    const answered = play(budget([BEN], { quorum: ALL }), [lookup([BEN], site), decision(CFO)]);
+    const excluded = play(budget([BEN]), [lookup([BEN]), lookup([BEN], { assignee: BEN })]);
+
+    expect([answered, excluded].map(({ next }) => dependsOn(next, BEN))).toEqual([false, false]);
+  });
+
+  it('counts as needed only if the people of “instead” can’t take it', () => {
+    const needsBen = (more: Partial<StepDefinition>) =>
+      isNeeded(play(budget([BEN], more), [lookup([BEN])]).next.steps[0], 'approver', BEN);
+
+    expect(needsBen({})).toBe(false);
+    expect(needsBen({ instead: { type: 'user', people: [BEN] } })).toBe(true);
+    expect(needsBen({ quorum: { type: 'named', people: [BEN] } })).toBe(true);
   });
 });
