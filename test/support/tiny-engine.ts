@@ -373,6 +373,7 @@ export const errands = {
   webhookEvents: async () => ({ name: 'Errands', events: {} }),
   audit: async () => ({ loadAuditedRecords: none }),
   changeWords: none,
+  versionComparer: null,
   loadTrail: async () => ({ records: [], notes: [] }),
   sections: none,
   replacers: none,

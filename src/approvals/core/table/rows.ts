@@ -80,7 +80,7 @@ export const changesTableField = (
 
 /** For a reader who may not learn which row applied. */
 export const withoutRowValues = <S extends Step>(step: S) =>
-  (step.row === undefined ? step : { ...step, row: { ...step.row, values: [] } }) as WithoutRowValues<S>;
+  (step.row === undefined ? step : { ...step, row: { ...step.row, values: [] } }) as unknown as WithoutRowValues<S>;
 
 export type WithoutRowValues<S> = S extends Step
   ? Omit<S, 'row'> & { readonly row?: Omit<AppliedRow, 'values'> & { readonly values: readonly never[] } }

@@ -3,7 +3,7 @@ import type { ApprovalCommand, Staffing } from '../../../../src/approvals/core/c
 import type { NewApproval } from '../../../../src/approvals/core/commands/start';
 import { mayAskInstead, withInsteadFound } from '../../../../src/approvals/core/cover/instead';
 import type { Quorum, StepDefinition } from '../../../../src/approvals/core/definition';
-import type { Approval } from '../../../../src/approvals/core/model';
+import type { Approval, Step } from '../../../../src/approvals/core/model';
 import { isNeeded, peopleInApproval } from '../../../../src/approvals/core/steps/person-references';
 import { dependsOn, obstacleIn } from '../../../../src/approvals/core/steps/replaceable';
 import { askNow } from '../../../../src/approvals/core/steps/round';
@@ -53,7 +53,12 @@ function lookup(own: readonly AccountId[], site: Site = {}, more: Partial<Staffi
 
 const play = (step: StepDefinition, commands: readonly ApprovalCommand[], request?: Partial<NewApproval>) =>
   replayed(startedApproval([step], request), commands);
-const askedIn = ({ next }: Replay, step = 0) => currentApprovers(next.steps[step]).map(({ id }) => id);
+function stepOf({ next }: Replay, index = 0): Step {
+  const step = next.steps[index];
+  if (step === undefined) throw new Error(`no step ${index}`);
+  return step;
+}
+const askedIn = (replay: Replay, step = 0) => currentApprovers(stepOf(replay, step)).map(({ id }) => id);
 const BENS_ITEM: Partial<NewApproval> = { involved: { reporter: BEN } };
 const BOTH: Site = { instead: [CFO, CEO] };
 
@@ -78,7 +83,7 @@ describe.each(Object.entries(QUORUMS))('with the quorum %s, the people of “ins
 
     expect(replay.answers[1]).not.toBe('accepted');
     expect(replay.next).toMatchObject({ status: 'approved' });
-    expect(currentApprovers(replay.next.steps[0])).toMatchObject([{ id: CFO, isInstead: true }]);
+    expect(currentApprovers(stepOf(replay))).toMatchObject([{ id: CFO, isInstead: true }]);
   });
 
   it('must approve if the only approver is the author, who is still asked where he has a veto', () => {
@@ -240,7 +245,7 @@ describe('Replace everywhere', () => {
     const open = play(budget([BEN]), [lookup([BEN])]);
 
     expect(peopleInApproval(open.next)).toContain(CFO);
-    expect(replayed(open, [replacement]).next.steps[0].instead).toEqual({ type: 'user', people: [CLEO] });
+    expect(stepOf(replayed(open, [replacement])).instead).toEqual({ type: 'user', people: [CLEO] });
   });
 
   it('passes on the seat of one who has, and keeps the author out', () => {
@@ -302,7 +307,7 @@ describe('the seat of a leaver', () => {
 
   it('counts as needed only if the people of “instead” can’t take it', () => {
     const needsBen = (more: Partial<StepDefinition>) =>
-      isNeeded(play(budget([BEN], more), [lookup([BEN])]).next.steps[0], 'approver', BEN);
+      isNeeded(stepOf(play(budget([BEN], more), [lookup([BEN])])), 'approver', BEN);
 
     expect(needsBen({})).toBe(false);
     expect(needsBen({ instead: { type: 'user', people: [BEN] } })).toBe(true);
