@@ -97,7 +97,7 @@ it.each([
   const approval = {
     subject: { kind: 'work-item' },
     steps: [{ asks: { type: 'page-owner' }, when: { op: 'exists', fact: `field:${part}` } }],
-    terms: { changes: {} },
+    terms: { changes: {}, onApproved: [] },
     fields: { atStart: [{ part, text }] },
   };
   const shown = (seconds: number) => fieldValues(approval, stateWith(seconds, undefined, part))[0]?.text;
