@@ -204,7 +204,8 @@ it('warns of a leaver in a row, lists the row on their page, and gives it to the
     accepted(await story.admin('person/places', { accountId })).definitions.find((each) => each.id === id)?.roles;
 
   expect(accepted(await story.admin('definitions/activity')).deactivatedIds?.[id]).toEqual([BEN]);
-  expect(await rolesOf(BEN)).toEqual([{ role: 'row', rows: 1, stepName: 'Budget', isNeeded: true }]);
+  // Ada is asked if no one is left, so new approvals don't depend on Ben.
+  expect(await rolesOf(BEN)).toEqual([{ role: 'row', rows: 1, stepName: 'Budget', isNeeded: false }]);
   expect(await rolesOf(PEOPLE.ada.accountId)).toContainEqual({ role: 'instead', stepName: 'Budget', isNeeded: false });
 
   accepted(
