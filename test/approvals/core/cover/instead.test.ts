@@ -17,9 +17,9 @@ import { ADMIN, addition, inStep, staffing } from '../../../support/commands';
 import { START } from '../../../support/fake-ports';
 import { type Replay, replayed, startedApproval } from '../../../support/running-approvals';
 
-/** Rita requests. The CFO, and in some cases the CEO, are asked if no one is left. */
+/** Rita requests. The CFO, and in some cases the COO, are asked if no one is left. */
 const CFO = toAccountId('cfo');
-const CEO = toAccountId('ceo');
+const COO = toAccountId('coo');
 const TWO: Quorum = { type: 'number', pass: 2 };
 
 const budget = (people: readonly AccountId[], more: Partial<StepDefinition> = {}): StepDefinition => ({
@@ -60,7 +60,7 @@ function stepOf({ next }: Replay, index = 0): Step {
 }
 const askedIn = (replay: Replay, step = 0) => currentApprovers(stepOf(replay, step)).map(({ id }) => id);
 const BENS_ITEM: Partial<NewApproval> = { involved: { reporter: BEN } };
-const BOTH: Site = { instead: [CFO, CEO] };
+const BOTH: Site = { instead: [CFO, COO] };
 
 /** Each quorum that one person can meet. `named` needs its own people, and has its own test. */
 const QUORUMS: Record<Exclude<Quorum['type'], 'named'>, Quorum> = {
@@ -135,7 +135,7 @@ describe('the people of “instead”', () => {
 
   it('must all approve under “all”, even after one has left', () => {
     const site = { ...BOTH, assignee: BEN };
-    const commands = [lookup([BEN], BOTH), lookup([BEN], site), decision(CFO), lookup([BEN], { ...site, gone: [CEO] })];
+    const commands = [lookup([BEN], BOTH), lookup([BEN], site), decision(CFO), lookup([BEN], { ...site, gone: [COO] })];
 
     expect(play(budget([BEN], { quorum: ALL }), commands).next.status).toBe('pending');
   });
@@ -158,7 +158,7 @@ describe('the people of “instead”', () => {
   });
 
   it('leave no seat empty if one of them was deactivated before being asked', () => {
-    const commands = [lookup([RITA], { ...BOTH, gone: [CEO] }), decision(CFO)];
+    const commands = [lookup([RITA], { ...BOTH, gone: [COO] }), decision(CFO)];
 
     expect(play(budget([RITA], { quorum: ALL }), commands).next.status).toBe('approved');
   });
@@ -194,7 +194,7 @@ describe('the people of “instead”', () => {
     const rejected = play(budget([BEN]), [lookup([BEN], { ...BOTH, assignee: BEN }), decision(CFO, 'reject')]).next;
     const newRound: Approval = { ...rejected, steps: rejected.steps.map((step) => askNow(step, START)) };
 
-    expect(askedIn(replayed({ next: newRound, events: [] }, [lookup([BEN], BOTH)]))).toEqual([BEN, CFO, CEO]);
+    expect(askedIn(replayed({ next: newRound, events: [] }, [lookup([BEN], BOTH)]))).toEqual([BEN, CFO, COO]);
   });
 
   it('don’t replace an objector who is then named as the reporter', () => {
@@ -277,7 +277,7 @@ describe('the seat of a leaver', () => {
       const commands = [lookup([ADA, BEN], BOTH), lookup([ADA, BEN], both), command, lookup([ADA, CLEO], both)];
       const replay = play(budget([ADA, BEN], { quorum: ALL }), [...commands, decision(CLEO)]);
 
-      expect(askedIn(replay)).toEqual([CFO, CEO, CLEO]);
+      expect(askedIn(replay)).toEqual([CFO, COO, CLEO]);
       expect(replay.next.status).toBe('pending');
     });
   });
