@@ -36,7 +36,7 @@ export function createPace(concurrency: number) {
 
   /** Resolves when every invocation is waiting or has finished. */
   async function waitUntilIdle(): Promise<void> {
-    for (let idleRounds = 0; idleRounds < IDLE_ROUNDS; ) {
+    for (let idleRounds = 0; idleRounds < IDLE_ROUNDS;) {
       const before = moves;
       await setImmediate();
       idleRounds = moves === before ? idleRounds + 1 : 0;

@@ -191,7 +191,7 @@ function streamChanges(c: Context, changes: Changes): Response {
       dirty = true;
     });
     stream.onAbort(stop);
-    for (let n = 1; !stream.aborted; ) {
+    for (let n = 1; !stream.aborted;) {
       if (dirty) {
         dirty = false;
         await stream.writeSSE({ data: String(n++) });

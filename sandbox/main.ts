@@ -61,8 +61,7 @@ async function close(): Promise<void> {
   await closing;
   process.exit(0);
 }
-// `disconnect` fires when the parent process, if there is one, has exited.
-for (const event of ['SIGINT', 'SIGTERM', 'SIGHUP', 'disconnect']) process.on(event, () => void close());
+for (const event of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(event, () => void close());
 
 if (!(await buildPages())) fail('The pages could not be built.');
 

@@ -19,7 +19,7 @@ const results = z.object({ issues: z.array(workItem), isLast: z.boolean() });
 export async function searchPage(
   jira: Sandbox['jira'],
   siteUrl: string,
-  { jql = '', accountId = '' }: Record<string, string>,
+  { jql = '', accountId = '' }: Record<string, string | undefined>,
 ): Promise<Response> {
   const request = new Request(`${siteUrl}/rest/api/3/search/jql`, {
     method: 'POST',

@@ -9,7 +9,7 @@ export default defineConfig({
     outDir: '../dist',
     emptyOutDir: true,
     sourcemap: true,
-    target: 'node20',
+    target: 'node26',
     // Keeps chunks at the same depth as `sandbox/`, so that module-relative paths work in source and build.
     rolldownOptions: { output: { chunkFileNames: '[name]-[hash].js' } },
   },

@@ -20,6 +20,6 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v4
         with:
-          node-version: 20
+          node-version: 26
       # Development dependencies count too, because the pages are built from them.
       - run: npm audit --audit-level=high

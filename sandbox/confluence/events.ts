@@ -10,13 +10,7 @@ type Deps = { store: ConfluenceStore; people: People; clock: SandboxClock; emit(
 
 /** Events that contain nothing but the page. */
 export type PageEvent =
-  | 'created'
-  | 'archived'
-  | 'unarchived'
-  | 'trashed'
-  | 'restored'
-  | 'deleted'
-  | 'permissions_updated';
+  'created' | 'archived' | 'unarchived' | 'trashed' | 'restored' | 'deleted' | 'permissions_updated';
 
 const typeOf = ({ kind }: PageRecord) => (kind === 'blogpost' || kind === 'folder' ? kind : 'page');
 

@@ -35,9 +35,7 @@ export type FunctionCall = {
 };
 
 export type FunctionResult =
-  | { outcome: 'returned'; value: unknown }
-  | { outcome: 'threw'; error: unknown }
-  | { outcome: 'timed-out' | 'died' };
+  { outcome: 'returned'; value: unknown } | { outcome: 'threw'; error: unknown } | { outcome: 'timed-out' | 'died' };
 
 /** Connects an invocation to the outside world. */
 export type Connect = (running: RunningInvocation) => Pick<Scope, 'fetch' | 'forgeFetch' | 'wait'>;

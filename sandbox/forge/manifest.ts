@@ -6,15 +6,7 @@ import { NotEmulatedError } from '../twin';
 
 /** Where a UI module is shown, which determines its context. `wiki` and `space` are full pages in Confluence. */
 export type ModuleLocation =
-  | 'issue'
-  | 'portal'
-  | 'content'
-  | 'project'
-  | 'site'
-  | 'wiki'
-  | 'space'
-  | 'workflow'
-  | 'automation';
+  'issue' | 'portal' | 'content' | 'project' | 'site' | 'wiki' | 'space' | 'workflow' | 'automation';
 
 /** UI modules that the sandbox shows, each in its own frame. */
 export const UI_MODULES: Readonly<Record<string, ModuleLocation>> = {

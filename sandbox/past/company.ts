@@ -37,18 +37,7 @@ export const pastWorld: World = {
  * only what the visitor has caused.
  */
 export type Colleague =
-  | 'ada'
-  | 'dev'
-  | 'hana'
-  | 'ines'
-  | 'lena'
-  | 'nora'
-  | 'omar'
-  | 'priya'
-  | 'raj'
-  | 'sam'
-  | 'tom'
-  | 'yuki';
+  'ada' | 'dev' | 'hana' | 'ines' | 'lena' | 'nora' | 'omar' | 'priya' | 'raj' | 'sam' | 'tom' | 'yuki';
 
 /** A request that is stuck because Lena has left. */
 export const STUCK_REQUEST = 'Renew the courier contract';

@@ -14,7 +14,7 @@ export const PAST_MS = PAST_WEEKS * 7 * DAY_MS;
 export function workingHoursBefore(today: number, hours: number): number {
   const days = Math.ceil(hours / DAY);
   let midnight = today - (today % DAY_MS);
-  for (let left = days; left > 0; ) {
+  for (let left = days; left > 0;) {
     midnight -= DAY_MS;
     if (![0, 6].includes(new Date(midnight).getUTCDay())) left -= 1;
   }

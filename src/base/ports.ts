@@ -240,12 +240,7 @@ export interface Log {
 
 /** Keys of the web triggers in the manifest. */
 export type WebTriggerKey =
-  | 'slack-interactions'
-  | 'slack-commands'
-  | 'slack-events'
-  | 'slack-oauth'
-  | 'external-approval'
-  | 'approvals-api';
+  'slack-interactions' | 'slack-commands' | 'slack-events' | 'slack-oauth' | 'external-approval' | 'approvals-api';
 
 /** Lets a page subscribe to one channel, for `lifeMs` from now. */
 export type ChannelToken = { readonly channel: string; readonly token: string; readonly lifeMs: number };

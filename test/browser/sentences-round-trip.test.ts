@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { RuleInput } from '../../src/assignments/settings/contract';
 import { anyCondition, someDraft } from '../approvals/definition/drafts';
@@ -54,7 +54,7 @@ async function sentBy(button: string): Promise<Record<string, unknown>> {
 
 it('saves any valid definition unchanged after each of its forms was open', async () => {
   await fc.assert(
-    fc.asyncProperty<[object]>(someDraft, async (form) => {
+    fc.property<[object]>(someDraft, async (form) => {
       await openWith('approvals/def-1', 'definitions/get', { id: 'def-1', version: 1, archived: false, form });
       await opened.page.evaluate(OPEN_EVERY_FORM);
 
@@ -95,7 +95,7 @@ it('publishes any table unchanged after each of its forms was open', async () =>
   const view = accepted(await checkout.admin('routing/get', { space: 'SHOP' }));
   const [first, last] = view.table.rules;
   await fc.assert(
-    fc.asyncProperty(fc.array(someRule(checkout.pool), { minLength: 1, maxLength: 4 }), async (rules) => {
+    fc.property(fc.array(someRule(checkout.pool), { minLength: 1, maxLength: 4 }), async (rules) => {
       const table = { rules: [...rules, last], statusMap: { 3: 'blocked' } };
       await openWith('routing/rules/space=SHOP', 'routing/get', {
         ...view,

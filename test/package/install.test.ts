@@ -14,7 +14,7 @@ const checkout = fileURLToPath(new URL('../..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'baton-package-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** PATH without the folders that `npm run` adds, so that commands use the machine's own Node. */
+/** PATH without the folders that `npm run` adds, so that commands can't use the checkout's packages. */
 const path = (process.env.PATH ?? '').split(delimiter).filter((part) => !/node_modules|node-gyp/.test(part));
 const env = {
   ...process.env,
@@ -95,7 +95,6 @@ describe.each([
     const slack = () => post(`${url}/sandbox/slack/open`, { team: TEAM, user: PEOPLE.ben.slack });
     await expect.poll(async () => JSON.stringify(await slack()), { timeout: 60_000 }).toContain('SHOP-1');
 
-    // Without npx, the command runs on the machine's Node and has to find its own.
     const second = run(join(home, 'node_modules/.bin/baton'), [], {
       cwd: home,
       env: { ...env, PORT: new URL(url).port, SANDBOX_DB: ':memory:' },

@@ -6,13 +6,7 @@ import type { Attempt, Stage } from './stage';
 
 /** Says whether a request from Slack is genuine or, if not, what is wrong with it. */
 export type Kind =
-  | 'genuine'
-  | 'not of the workspace'
-  | 'wrong person'
-  | 'forged token'
-  | 'tampered'
-  | 'too large'
-  | 'unsigned';
+  'genuine' | 'not of the workspace' | 'wrong person' | 'forged token' | 'tampered' | 'too large' | 'unsigned';
 
 export type Click = {
   readonly kind: Kind;

@@ -14,8 +14,7 @@ expectTypeOf<Undecided<Nested, 'one many byId'>>().toEqualTypeOf<'one.a' | 'many
 
 // One variant is enough, and a name that is listed elsewhere doesn't count.
 type Step =
-  | { status: 'open'; reason: string }
-  | { status: 'closed'; seats: { decision?: { at: 1; reason?: string } }[] };
+  { status: 'open'; reason: string } | { status: 'closed'; seats: { decision?: { at: 1; reason?: string } }[] };
 type KeptOfStep = { _: 'status reason'; seats: { decision: 'at' } };
 expectTypeOf<Undecided<Step, KeptOfStep>>().toEqualTypeOf<'seats.decision.reason'>();
 

@@ -12,9 +12,7 @@ export type Condition =
   | { type: 'clause'; field: string; operator: Operator; operands: readonly Operand[] };
 export type Operator = '=' | '!=' | 'in' | 'not in' | 'is' | 'is not' | '<' | '<=' | '>' | '>=' | '~' | '!~';
 export type Operand =
-  | { type: 'value'; text: string }
-  | { type: 'function'; name: string; args: readonly string[] }
-  | { type: 'empty' };
+  { type: 'value'; text: string } | { type: 'function'; name: string; args: readonly string[] } | { type: 'empty' };
 
 type Token = { type: 'word' | 'string' | 'sign' | 'end'; text: string };
 

@@ -39,7 +39,7 @@ export function createShownContent(deps: Deps) {
   async function hasDecidedOnContent(stored: StoredApproval, { reader, digest }: Showing): Promise<boolean> {
     const isDecisionOnContent = ({ at, event }: HistoryEntry): boolean =>
       event.type === 'decision.made' && event.by === reader && event.basis === digest && clock.now() < at + REMEMBER_MS;
-    for (let from: number | undefined = 1; from !== undefined; ) {
+    for (let from: number | undefined = 1; from !== undefined;) {
       const page: HistoryPage = await readHistory(stored, createAudit(deps).read, from);
       if (page.entries.some(isDecisionOnContent)) return true;
       from = page.next;

@@ -62,8 +62,6 @@ const sign = (key: string, payload: string): string =>
 /** `load` is also called when a mail service is set up, so that the key exists before the first link is created. */
 export const createLinkKey = (ports: Pick<Ports, 'store' | 'ids'>) => ({ load: createSigningKey(ports, 'links') });
 
-export type LinkKey = ReturnType<typeof createLinkKey>;
-
 type Deps = {
   key: () => Promise<string>;
   pageUrl: () => Promise<string>;

@@ -4,14 +4,7 @@ import { CLOSING_EMAIL } from '../../messaging/core/model';
 /** The topics of an approval's notices. They are stored, and must never change. `notices.ts` has their texts and rules. */
 
 export type ReaderRole =
-  | 'requester'
-  | 'approver'
-  | 'delegator'
-  | 'moderator'
-  | 'editor'
-  | 'page-owner'
-  | 'informed'
-  | 'definition-owner';
+  'requester' | 'approver' | 'delegator' | 'moderator' | 'editor' | 'page-owner' | 'informed' | 'definition-owner';
 
 type TopicTraits = {
   /** The roles in which people get the notice. Its email gives as its reason the first one that its reader has. */

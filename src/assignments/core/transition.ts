@@ -128,8 +128,7 @@ export const endSearch = (transition: AssignmentTransition): AssignmentTransitio
 
 /** A reason always comes with its author. The author is unknown only if they were never recorded. */
 type AuthoredReason =
-  | { readonly reason?: undefined }
-  | { readonly reason: string; readonly writtenBy: AccountId | undefined };
+  { readonly reason?: undefined } | { readonly reason: string; readonly writtenBy: AccountId | undefined };
 
 export const authoredReason = (reason: string | undefined, writtenBy: AccountId | undefined): AuthoredReason =>
   reason === undefined ? {} : { reason, writtenBy };

@@ -1,4 +1,4 @@
-import type { Temporal } from 'temporal-polyfill';
+import type { Temporal } from 'temporal-polyfill/implementation';
 import type { Instant } from '../shared/brand';
 import { DAY_MS, MINUTE_MS } from '../shared/durations';
 import { lazily } from '../shared/lazily';
@@ -37,7 +37,7 @@ export type WorkingTime = {
 /** Limits the search for a deadline in calendars with hardly any working time. */
 const MAX_DAYS = 4_000;
 
-const loadTemporal = lazily(() => import('temporal-polyfill'));
+const loadTemporal = lazily(() => import('temporal-polyfill/implementation'));
 
 /** Loaded only when a deadline is computed, so that acknowledging a click doesn't wait for it. */
 export async function loadWorkingTime(): Promise<WorkingTime> {

@@ -1,4 +1,4 @@
-import type { Temporal } from 'temporal-polyfill';
+import type { Temporal } from 'temporal-polyfill/implementation';
 import { err, ok, type Result } from '../shared/result';
 
 /** A number and its unit, such as `90m`, `1.5 hrs`, or `2 weeks`. */

@@ -1,4 +1,4 @@
-import { Temporal } from 'temporal-polyfill';
+import { Temporal } from 'temporal-polyfill/implementation';
 import type { Instant } from '../shared/brand';
 import { err, ok, type Result } from '../shared/result';
 import { aYearLater, hasWrongWeekday, NO_WEEKDAY, readingsOf, splitWeekday, typedDay, typedWeekday } from './typed-day';

@@ -1,4 +1,4 @@
-import type { Temporal } from 'temporal-polyfill';
+import type { Temporal } from 'temporal-polyfill/implementation';
 import type { Instant } from '../shared/brand';
 
 /** A time of day (`HH:MM`) on certain days of the week, numbered 1 (Monday) to 7 (Sunday). */
@@ -19,7 +19,7 @@ const DAYS_AHEAD = 8;
 
 /** Loaded on demand, so that acknowledging a click doesn't wait for it. */
 export async function loadWallClock(): Promise<WallClock> {
-  const { Temporal } = await import('temporal-polyfill');
+  const { Temporal } = await import('temporal-polyfill/implementation');
   const dayIn = (timeZone: string, at: Instant) =>
     Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(timeZone).toPlainDate();
   const endOf = (day: Temporal.PlainDate, timeZone: string) =>

@@ -13,7 +13,7 @@ export type Zones = (timeZone: string) => Zone;
 
 /** Loaded on demand, so that acknowledging a click doesn't wait for it. */
 export async function loadZones(): Promise<Zones> {
-  const { Temporal } = await import('temporal-polyfill');
+  const { Temporal } = await import('temporal-polyfill/implementation');
   const epoch = new Temporal.PlainDate(1970, 1, 1);
   return (timeZone) => {
     const known = new Map<string, Instant>();

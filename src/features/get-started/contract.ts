@@ -3,8 +3,6 @@ export type SetupChoices = { isEmailOnly: boolean; wasEmailOnly: boolean };
 
 /** `installer` is the Slack user who approved the installation that the caller began. That user may be a colleague. */
 export type OwnSlackView =
-  | { state: 'found'; name: string }
-  | { state: 'missing'; installer?: string }
-  | { state: 'unknown' };
+  { state: 'found'; name: string } | { state: 'missing'; installer?: string } | { state: 'unknown' };
 
 export type ClientVerdict = 'works' | 'wrong-id' | 'wrong-secret' | 'unknown';

@@ -80,8 +80,7 @@ type KeysWhere<Table, Match> = { [Key in keyof Table]: Table[Key] extends Match 
 
 /** The buttons and forms that run a command. Key the handlers by this type, so that a missing one is a type error. */
 export type CommandSource<Buttons, Forms = unknown> =
-  | KeysWhere<Buttons, { action: { type: 'command' } }>
-  | Exclude<keyof Forms, KeysWhere<Forms, { isReadOnly: true }>>;
+  KeysWhere<Buttons, { action: { type: 'command' } }> | Exclude<keyof Forms, KeysWhere<Forms, { isReadOnly: true }>>;
 
 export const slackButtons = (
   prefix: string,

@@ -15,13 +15,7 @@ import { hasWaitedInVain } from './waiting';
  */
 
 export type ReplayObstacle =
-  | 'not-failed'
-  | 'not-a-message'
-  | 'digest'
-  | 'arrived'
-  | 'may-have-arrived'
-  | 'outdated'
-  | 'action-ended';
+  'not-failed' | 'not-a-message' | 'digest' | 'arrived' | 'may-have-arrived' | 'outdated' | 'action-ended';
 
 /**
  * Kinds that are never replayed. A failed channel request already falls back to a separate row for each person, and a

@@ -64,8 +64,7 @@ type Edit = { readonly person: PersonId; readonly by: PersonId; readonly isByAdm
 export type AbsenceOptions = Partial<Pick<DelegationRule, 'from' | 'pools' | 'endsMidDay'>>;
 
 export type DelegationRefusal =
-  | { readonly type: 'faults'; readonly faults: readonly InputIssue[] }
-  | { readonly type: 'gone' };
+  { readonly type: 'faults'; readonly faults: readonly InputIssue[] } | { readonly type: 'gone' };
 
 /**
  * Stores who is away, and who may decide for whom. Both are `DelegationRule`s: an absence is a rule for all

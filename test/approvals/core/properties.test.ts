@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decide } from '../../../src/approvals/core/decide';
 import type { ApprovalEvent } from '../../../src/approvals/core/event';
@@ -49,8 +49,8 @@ describe('the person who decides', () => {
     });
   });
 
-  it('has decided no other step, if they are a delegate or the step excludes earlier deciders', () => {
-    eachStep((step, { steps }) => {
+  it('has decided no other step, if they are a delegate or the step excludes earlier deciders', async () => {
+    await eachStep((step, { steps }) => {
       const elsewhere = steps.flatMap((each) => (each === step ? [] : each.approvers));
       for (const { id, decision } of step.approvers) {
         if (decision === undefined || (decision.by === undefined && !step.exclude.includes('earlier-deciders')))
@@ -62,16 +62,16 @@ describe('the person who decides', () => {
     });
   });
 
-  it('decides at most once per step', () => {
-    eachStep((step) => {
+  it('decides at most once per step', async () => {
+    await eachStep((step) => {
       const voices = step.approvers.map(deciderOf).filter((id) => id !== undefined);
 
       expect(new Set(voices).size).toBe(voices.length);
     });
   });
 
-  it('remains an approver, so no former approver has a decision', () => {
-    eachStep(({ approvers }) => {
+  it('remains an approver, so no former approver has a decision', async () => {
+    await eachStep(({ approvers }) => {
       expect(approvers.filter(({ left, decision }) => left !== undefined && decision !== undefined)).toEqual([]);
     });
   });
@@ -89,14 +89,14 @@ describe('the person who decides', () => {
 });
 
 describe('a step', () => {
-  it('lists each person once', () => {
-    eachStep(({ approvers }) => {
+  it('lists each person once', async () => {
+    await eachStep(({ approvers }) => {
       expect(new Set(approvers.map(({ id }) => id)).size).toBe(approvers.length);
     });
   });
 
-  it('stays open only if an approver can answer, the moderator can close the vote, or a deadlock was reported', () => {
-    eachStep((step, state, index) => {
+  it('stays open only if an approver can answer, the moderator can close the vote, or a deadlock was reported', async () => {
+    await eachStep((step, state, index) => {
       if (step.status !== 'open' || state.outdatedAt !== undefined) return;
       // A lookup after the deadline is followed by the tick that closes the step.
       if (step.clock !== undefined && step.staffedAt >= step.clock.dueAt) return;
@@ -105,8 +105,8 @@ describe('a step', () => {
     });
   });
 
-  it('ends when everyone does their part, unless a deadlock or a content change was reported', () => {
-    always((story) => {
+  it('ends when everyone does their part, unless a deadlock or a content change was reported', async () => {
+    await always((story) => {
       const last = story.turns.at(-1);
       const end = runToEnd(lastOf(story), last?.at ?? START);
       const stuck = end.steps.some((step) => step.status === 'open' && step.deadlock !== undefined);
@@ -115,8 +115,8 @@ describe('a step', () => {
     });
   });
 
-  it('reports the reason for its deadlock', () => {
-    always((story) => {
+  it('reports the reason for its deadlock', async () => {
+    await always((story) => {
       const told = eventsOf(story).flatMap((event) =>
         event.type === 'step.deadlocked' ? [`${event.step} ${event.reason}`] : [],
       );
@@ -138,8 +138,8 @@ describe('a step', () => {
 });
 
 describe('an approval', () => {
-  it('runs one group of steps at a time', () => {
-    always((story) => {
+  it('runs one group of steps at a time', async () => {
+    await always((story) => {
       for (const { status, steps } of statesOf(story)) {
         const groups = groupsOf(steps).map((indexes) => indexes.flatMap((index) => steps[index] ?? []));
         const running = groups.findIndex((group) => !group.every(hasPassed));
@@ -175,8 +175,8 @@ describe('an approval', () => {
     });
   });
 
-  it('settles each outcome once', () => {
-    always((story) => {
+  it('settles each outcome once', async () => {
+    await always((story) => {
       const closings = eventsOf(story).filter(
         ({ type }) => type === 'approval.closed' || type === 'approval.reopened' || type === 'approval.settled',
       );
@@ -187,14 +187,14 @@ describe('an approval', () => {
     });
   });
 
-  it('has the same statuses as a replay of its events', () => {
-    always((story) => {
+  it('has the same statuses as a replay of its events', async () => {
+    await always((story) => {
       expect(statusesIn(lastOf(story))).toEqual(statusesFromEvents(story.first, eventsOf(story)));
     });
   });
 
-  it('numbers each decision with the sequence number of its event, in time order', () => {
-    always((story) => {
+  it('numbers each decision with the sequence number of its event, in time order', async () => {
+    await always((story) => {
       const events = eventsOf(story);
       const made = lastOf(story)
         .steps.flatMap(({ approvers }) => approvers.flatMap(({ decision }) => decision ?? []))
@@ -206,8 +206,8 @@ describe('an approval', () => {
     });
   });
 
-  it('survives a JSON round trip, and so do its events', () => {
-    always((story) => {
+  it('survives a JSON round trip, and so do its events', async () => {
+    await always((story) => {
       const whole = [...statesOf(story), eventsOf(story)];
 
       expect(JSON.parse(JSON.stringify(whole))).toEqual(whole);
@@ -245,9 +245,9 @@ describe('a command', () => {
 });
 
 describe('the random histories', () => {
-  it('produce every type of event', () => {
+  it('produce every type of event', async () => {
     const seen = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(someDefinition, someHistory, (definition, history) => {
         for (const event of eventsOf(walk(definition, history))) seen.add(named(event));
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { roleForGivingSeat } from '../../../src/approvals/core/authority';
 import type { AdminRole, Step } from '../../../src/approvals/core/model';
@@ -25,7 +25,7 @@ const situations = fc.record({
   belongsToSpace: fc.boolean(),
 });
 
-it('lets the admin of a run give a seat exactly where the model does', () => {
+it('lets the admin of a run give a seat exactly where the model does', async () => {
   const agrees = fc.property(situations, ({ power, to, isSpaceAdmin, ...facts }) => {
     const definition = { ...APPROVAL.definition, space: facts.belongsToSpace ? SPACE : undefined };
     const steps = APPROVAL.steps.map((each) => withState(each, facts.stuck));
@@ -46,5 +46,5 @@ it('lets the admin of a run give a seat exactly where the model does', () => {
       expected.length > 0,
     );
   });
-  fc.assert(agrees, { numRuns: 3_000 });
+  await fc.assert(agrees, { numRuns: 3_000 });
 });

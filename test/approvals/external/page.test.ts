@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Definition } from '../../../src/approvals/core/definition';
 import { createExternalPage } from '../../../src/approvals/external/handle';
@@ -376,7 +376,7 @@ describe('the decision page', () => {
     const text = fc.oneof(fc.string({ unit: 'binary' }), fc.constant('decision=approve'));
 
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.oneof(fc.constantFrom('GET', 'HEAD', 'POST'), fc.string()),
         fc.dictionary(fc.oneof(fc.constant('t'), fc.string()), fc.array(text, { maxLength: 3 })),
         text,
@@ -392,7 +392,7 @@ describe('the decision page', () => {
 
   it('never throws with a valid token, and records only valid decisions', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.string({ unit: 'binary' }), async (body) => {
+      fc.property(fc.string({ unit: 'binary' }), async (body) => {
         const { page, token, decided } = await givenPage();
 
         const { status } = await page({ method: 'POST', query: { t: [token] }, body });
@@ -459,7 +459,7 @@ describe('the decision page', () => {
     const expected = tagsOf(await rendered(''));
 
     await fc.assert(
-      fc.asyncProperty(typed, async (text) => {
+      fc.property(typed, async (text) => {
         const body = await rendered(text);
         expect(tagsOf(body)).toEqual(expected);
         expect(body).not.toMatch(/\p{Cs}/u);

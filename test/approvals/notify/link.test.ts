@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { createLinkKey, createLinks, readToken, toPersonMark, toToken } from '../../../src/approvals/notify/link';
 import { toApprovalId, toExternalId } from '../../../src/base/shared/brand';
@@ -41,8 +41,8 @@ it('rejects a token with any character changed, or signed with another key', () 
   expect(readToken(`${KEY}.`, token)).toBeUndefined();
 });
 
-it('rejects arbitrary text as a token', () => {
-  fc.assert(fc.property(fc.string({ unit: 'binary' }), (text) => readToken(KEY, text) === undefined));
+it('rejects arbitrary text as a token', async () => {
+  await fc.assert(fc.property(fc.string({ unit: 'binary' }), (text) => readToken(KEY, text) === undefined));
 });
 
 it('creates a different token for each approval, step, round, person and expiry', () => {

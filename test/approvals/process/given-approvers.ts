@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Quorum, QuorumRule } from '../../../src/approvals/core/definition';
 import type { Approver, Decision, DecisionKind } from '../../../src/approvals/core/model';
 import { type AccountId, toAccountId } from '../../../src/base/shared/brand';

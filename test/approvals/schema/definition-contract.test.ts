@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { checkDefinition, checkParts } from '../../../src/approvals/definition/check-definition';
 import { exportDefinition, parseStored, toStored } from '../../../src/approvals/definition/definition-codec';
@@ -21,24 +21,24 @@ function faultsOf(value: unknown) {
 }
 
 describe('any valid draft', () => {
-  it('passes the check', () => {
-    fc.assert(
+  it('passes the check', async () => {
+    await fc.assert(
       fc.property(someDraft, (each) => {
         expect(checkDefinition(each, zones)).toEqual({ ok: true, value: true });
       }),
     );
   });
 
-  it('survives export and import', () => {
-    fc.assert(
+  it('survives export and import', async () => {
+    await fc.assert(
       fc.property(someDraft, (each) => {
         expect(parseDraft(throughJson(exportDefinition(each)))).toStrictEqual({ ok: true, value: each });
       }),
     );
   });
 
-  it('survives storage', () => {
-    fc.assert(
+  it('survives storage', async () => {
+    await fc.assert(
       fc.property(someDraft, fc.constantFrom('active', 'archived'), (each, state) => {
         const definition = { ...each, id: toDefinitionId('def-1'), version: 7, owner: toAccountId('ada') };
         expect(parseStored(throughJson(toStored(definition, state)))).toStrictEqual({ definition, state });

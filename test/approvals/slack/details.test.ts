@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ApprovalCommand } from '../../../src/approvals/core/command';
 import type { Approval } from '../../../src/approvals/core/model';
@@ -218,9 +218,9 @@ describe('the details modal', () => {
     for (const n of steps.keys()) expect(text).toContain(`*${n + 1}. `);
   });
 
-  it('stays within Slack’s limits for any text', () => {
+  it('stays within Slack’s limits for any text', async () => {
     const word = fc.string({ unit: 'binary', maxLength: 2_000 });
-    fc.assert(
+    await fc.assert(
       fc.property(word, word, word, (comment, name, title) => {
         const approval = approvalOf({
           name,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { StepDefinition } from '../../../src/approvals/core/definition';
 import { toSlackUserId } from '../../../src/base/shared/brand';
@@ -428,7 +428,7 @@ describe('the details modal', () => {
 it('keeps forms within Slack’s limits for any text', async () => {
   const word = fc.string({ unit: 'binary', minLength: 1, maxLength: 255 });
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       word,
       word,
       word,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Definition } from '../../../src/approvals/core/definition';
 import type { Approval } from '../../../src/approvals/core/model';
@@ -74,8 +74,8 @@ const written = (stored: StoredApproval): EntityValue & Readonly<Record<string, 
 const throughJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 
 describe('a stored approval', () => {
-  it('is read back unchanged after any sequence of commands', () => {
-    fc.assert(
+  it('is read back unchanged after any sequence of commands', async () => {
+    await fc.assert(
       fc.property(someDefinition, someHistory, (what, history) => {
         const story = walk(what, history);
         const stored = storedOf(lastOf(story), { outbox: toOutbox(eventsOf(story)) });
@@ -87,8 +87,8 @@ describe('a stored approval', () => {
     );
   });
 
-  it('is read back unchanged for any definition', () => {
-    fc.assert(
+  it('is read back unchanged for any definition', async () => {
+    await fc.assert(
       fc.property(someDraft, (draft) => {
         const what = { ...definition(), ...draft, id: definition().id };
         fc.pre(what.steps.some(({ when }) => when === undefined));

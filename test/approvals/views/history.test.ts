@@ -75,7 +75,7 @@ describe('the history of an approval', () => {
     const { stored, read } = given(many, 70);
 
     const numbers: number[] = [];
-    for (let from: number | undefined = 1; from !== undefined; ) {
+    for (let from: number | undefined = 1; from !== undefined;) {
       const { entries: happenings, next } = await readHistory(stored, read, from);
       expect(happenings.length).toBeLessThanOrEqual(50);
       numbers.push(...happenings.map(({ sequence }) => sequence));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { AllowedActionsView } from '../../../src/app/contract';
 import type { ApprovalCommand } from '../../../src/approvals/core/command';
@@ -203,8 +203,8 @@ function isOffered(may: AllowedActionsView, command: ApprovalCommand): boolean {
 }
 
 describe('the list of offered actions, after any history and at any time', () => {
-  it('contains nothing that the rules refuse', () => {
-    fc.assert(
+  it('contains nothing that the rules refuse', async () => {
+    await fc.assert(
       fc.property(someScene, someAsker, ({ approval, at }, by) => {
         const may = allowedActionsOf(approval, by, at);
 
@@ -216,8 +216,8 @@ describe('the list of offered actions, after any history and at any time', () =>
     );
   });
 
-  it('contains everything that the rules accept', () => {
-    fc.assert(
+  it('contains everything that the rules accept', async () => {
+    await fc.assert(
       fc.property(someScene, fc.array(someCommand, { minLength: 10, maxLength: 30 }), ({ approval, at }, commands) => {
         const accepted = commands.filter((command) => accepts(approval, command, at));
 

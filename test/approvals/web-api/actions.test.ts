@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { createActions } from '../../../src/approvals/web-api/actions';
 import { toApprovalId } from '../../../src/base/shared/brand';
@@ -118,7 +118,7 @@ it('returns an error instead of throwing for arbitrary inputs', async () => {
   const { actions } = await given();
 
   await fc.assert(
-    fc.asyncProperty(fc.anything(), fc.constantFrom('start', 'cancel', 'read'), async (inputs, name) => {
+    fc.property(fc.anything(), fc.constantFrom('start', 'cancel', 'read'), async (inputs, name) => {
       expect(await actions[name as 'start'](inputs, RITA)).toMatchObject({ errors: [{}] });
     }),
   );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { toApprovalId, toDefinitionId } from '../../../src/base/shared/brand';
 import { ADA, CLEO, decision, definition, OLGA, page, RITA, step } from '../../support/builders';
@@ -232,7 +232,7 @@ describe('the API', () => {
     );
 
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.constantFrom('POST', 'GET', ''),
         fc.constantFrom('', '/v1/approvals'),
         headers,

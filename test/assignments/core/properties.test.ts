@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { hasPendingWrite, isStarted, offerOf, peopleCountedFor } from '../../../src/assignments/core/assignment';
 import type { Team } from '../../../src/assignments/core/choose/team';
@@ -149,9 +149,9 @@ function play({ rule: draft, actions }: Story): readonly Moment[] {
 }
 
 /** Plays random stories and runs `check` on each moment that `applies` selects. Fails if too few are selected. */
-function always(applies: (moment: Moment) => unknown, check: (moment: Moment) => void) {
+async function always(applies: (moment: Moment) => unknown, check: (moment: Moment) => void) {
   let checked = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(story, (each) => {
       const moments = play(each).filter(applies);
       checked += moments.length;
@@ -171,8 +171,8 @@ const has =
   ({ events }: Moment) =>
     events.some((event) => event.type === type);
 
-it('chooses only members who can take the work, within their capacity unless they are on call', () => {
-  always(choiceIn, (moment) => {
+it('chooses only members who can take the work, within their capacity unless they are on call', async () => {
+  await always(choiceIn, (moment) => {
     const chosen = moment.team?.members.find(({ id }) => id === choiceIn(moment)?.to) ?? candidate('outsider');
     expect(chosen).toMatchObject({ isActive: true, isAssignable: true, isAway: false, skills: new Set(['german']) });
     expect(chosen.isWorking || (moment.next.routing?.isOnCall && chosen.layer !== undefined)).toBe(true);
@@ -181,8 +181,8 @@ it('chooses only members who can take the work, within their capacity unless the
   });
 });
 
-it('asks a person again in the same round only if their earlier offer moved on without counting as a miss', () => {
-  always(choiceIn, (moment) => {
+it('asks a person again in the same round only if their earlier offer moved on without counting as a miss', async () => {
+  await always(choiceIn, (moment) => {
     const history = [...moment.earlier, ...moment.events];
     const round = history.slice(history.findLastIndex(({ type }) => type === 'assignment.requested'));
     const chosen = choiceIn(moment)?.to;
@@ -198,16 +198,16 @@ it('asks a person again in the same round only if their earlier offer moved on w
   });
 });
 
-it('lets only the person who has the offer accept, or the holder and anyone who was asked under an on-call rule', () => {
-  always(has('assignment.accepted'), ({ before, next }) => {
+it('lets only the person who has the offer accept, or the holder and anyone who was asked under an on-call rule', async () => {
+  await always(has('assignment.accepted'), ({ before, next }) => {
     const asked = before.asks.flatMap(({ kind, to }) => (kind === 'offer' ? [to] : []));
     const others = before.routing?.isOnCall ? [before.holder?.id, ...asked] : [];
     expect([offerOf(before)?.to, ...others]).toContain(next.holder?.id);
   });
 });
 
-it('requires a reason to reassign work in progress, unless the work was reopened or paged', () => {
-  always(
+it('requires a reason to reassign work in progress, unless the work was reopened or paged', async () => {
+  await always(
     (moment) =>
       isStarted(moment.before) &&
       has('assignment.reassigned')(moment) &&
@@ -218,15 +218,15 @@ it('requires a reason to reassign work in progress, unless the work was reopened
   );
 });
 
-it('leaves the assignee alone after it was set or cleared manually', () => {
-  always(
+it('leaves the assignee alone after it was set or cleared manually', async () => {
+  await always(
     ({ team, earlier }) => team && earlier.at(-1)?.type === 'assignment.overridden',
     ({ before, next }) => expect([next.holder?.id, next.search]).toEqual([before.item.assignee, undefined]),
   );
 });
 
-it('keeps each person’s workload accurate after a router run, and leaves only Jira calls due', () => {
-  always(
+it('keeps each person’s workload accurate after a router run, and leaves only Jira calls due', async () => {
+  await always(
     ({ team }) => team,
     ({ before, next, workers, at }) => {
       expect(PEOPLE.filter((id) => workers.get(id)?.open.includes(next.item.id))).toEqual(
@@ -239,8 +239,8 @@ it('keeps each person’s workload accurate after a router run, and leaves only 
   );
 });
 
-it('reads back every state and event as it was stored', () => {
-  always(
+it('reads back every state and event as it was stored', async () => {
+  await always(
     ({ events }) => events.length > 0,
     ({ next: state, events, at }) => {
       const outbox = events.map((event, sequence) => ({ event, sequence, at, correlation: 'test' }));
@@ -252,8 +252,8 @@ it('reads back every state and event as it was stored', () => {
   );
 });
 
-it('reconstructs the holder after each change from the audit log', () => {
-  fc.assert(
+it('reconstructs the holder after each change from the audit log', async () => {
+  await fc.assert(
     fc.property(story, (each) => {
       const moments = play(each).filter(({ next }) => next.item.id === '0');
       const log = moments.flatMap((moment) => {

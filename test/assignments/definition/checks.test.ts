@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compileMatcher } from '../../../src/assignments/core/choose/match';
 import { endlessWaits, unreachableRules } from '../../../src/assignments/definition/check/conditions';
@@ -45,7 +45,7 @@ describe('the check for unreachable rules', () => {
     expect(unreachableRules(rulesOf([all(...choices, any(all(BUG, not(BUG))))]), 'SHOP')).toEqual([]);
   });
 
-  it('never reports a rule that a work item reaches', () => {
+  it('never reports a rule that a work item reaches', async () => {
     const values = ['1', '2', '3'];
     const fact = fc.constantFrom('type', 'label');
     const question: fc.Arbitrary<Condition> = fc.oneof(
@@ -56,7 +56,7 @@ describe('the check for unreachable rules', () => {
     const nest = (part: fc.Arbitrary<Condition>): fc.Arbitrary<Condition> =>
       fc.oneof(part, part.map(not), fc.record({ op: fc.constantFrom('all', 'any'), of: fc.tuple(part, part) }));
     const item = fc.record({ type: fc.subarray(values, { maxLength: 1 }), label: fc.shuffledSubarray(values) });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(nest(nest(question)), { maxLength: 5 }),
         fc.array(item, { minLength: 20 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Definition } from '../../../src/approvals/core/definition';
 import { readersOf } from '../../../src/approvals/core/steps/steps';
@@ -109,7 +109,7 @@ beforeAll(async () => void (await loadWorkingTime()));
 describe('an approval whose tasks are reordered, repeated and interrupted', () => {
   it('ends with one record, one audit entry per event and one correct message per reader', async () => {
     await fc.assert(
-      fc.asyncProperty(withFailures, async (story) => {
+      fc.property(withFailures, async (story) => {
         const rest = await runScenario(story);
 
         expectRecordOf(story, rest);
@@ -123,7 +123,7 @@ describe('an approval whose tasks are reordered, repeated and interrupted', () =
 
   it('notifies Slack users in Slack and everyone else by email if nothing fails', async () => {
     await fc.assert(
-      fc.asyncProperty(withoutFailures, async (story) => {
+      fc.property(withoutFailures, async (story) => {
         const { rows, outside, ...rest } = await runScenario(story);
 
         expectReadersOf({ rows, outside, ...rest });

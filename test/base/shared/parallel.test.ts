@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { inChunks, inParallel } from '../../../src/base/shared/parallel';
 
@@ -44,8 +44,8 @@ it('waits for running work before it throws the first error', async () => {
   expect(ended).toEqual([1]);
 });
 
-it('splits items into full chunks without losing any', () => {
-  fc.assert(
+it('splits items into full chunks without losing any', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer()), fc.integer({ min: 1, max: 7 }), (items, size) => {
       const chunks = inChunks(size, items);
 

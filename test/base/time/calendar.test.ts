@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Calendar } from '../../../src/base/time/calendar';
 import { loadWorkingTime, type WorkingTime } from '../../../src/base/time/calendar';
@@ -205,8 +205,8 @@ describe('working time for any calendar and start', () => {
     .map(([date, minutes]) => Date.parse(`${date}T00:00Z`) + minutes * MINUTE_MS);
   const someMinutes = fc.nat(4_000);
 
-  it('contains the given number of working minutes', () => {
-    fc.assert(
+  it('contains the given number of working minutes', async () => {
+    await fc.assert(
       fc.property(someCalendar, someStart, fc.integer({ min: 1, max: 1_200 }), (given, from, minutes) => {
         const works = worksAt(given);
         let at = from;
@@ -218,8 +218,8 @@ describe('working time for any calendar and start', () => {
     );
   });
 
-  it('contains the given number of working minutes when counting backward', () => {
-    fc.assert(
+  it('contains the given number of working minutes when counting backward', async () => {
+    await fc.assert(
       fc.property(someCalendar, someStart, fc.integer({ min: 1, max: 1_200 }), (given, from, minutes) => {
         const works = worksAt(given);
         let at = from;
@@ -231,8 +231,8 @@ describe('working time for any calendar and start', () => {
     );
   });
 
-  it('is additive and never moves backward when minutes are added', () => {
-    fc.assert(
+  it('is additive and never moves backward when minutes are added', async () => {
+    await fc.assert(
       fc.property(someCalendar, someStart, someMinutes, someMinutes, (given, from, one, more) => {
         const first = time.after(given, from, one);
 
@@ -243,8 +243,8 @@ describe('working time for any calendar and start', () => {
     );
   });
 
-  it('ends within working hours or at their end', () => {
-    fc.assert(
+  it('ends within working hours or at their end', async () => {
+    await fc.assert(
       fc.property(someCalendar, someStart, someMinutes, (given, from, minutes) => {
         const works = worksAt(given);
         const end = time.after(given, from, minutes);

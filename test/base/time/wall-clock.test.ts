@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadWallClock } from '../../../src/base/time/wall-clock';
 
@@ -119,7 +119,7 @@ describe('the next planned time', () => {
     expect(next(at, days, zone, after)).toBe(expected);
   });
 
-  it('is always in the future and at most eight days away', () => {
+  it('is always in the future and at most eight days away', async () => {
     const time = fc
       .tuple(fc.nat(23), fc.nat(59))
       .map((parts) => parts.map((n) => String(n).padStart(2, '0')).join(':'));
@@ -132,7 +132,7 @@ describe('the next planned time', () => {
     );
     const days = fc.uniqueArray(fc.integer({ min: 1, max: 7 }), { minLength: 1 });
     const instant = fc.integer({ min: Date.UTC(2026, 0), max: Date.UTC(2027, 0) });
-    fc.assert(
+    await fc.assert(
       fc.property(time, days, zone, instant, (at, chosen, timeZone, after) => {
         const found = wallClock.nextAfter({ at, days: chosen }, timeZone, after);
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bulletList, document, lines, link, mention, paragraph, text } from '../../../src/clients/atlassian/adf';
 import { validateAdf } from '../../support/adf-schema';
@@ -28,7 +28,7 @@ it('creates a paragraph per non-blank line', () => {
 });
 
 describe('the official ADF schema', () => {
-  it('accepts every document that Baton can create', () => {
+  it('accepts every document that Baton can create', async () => {
     const inline = fc.oneof(
       anyText.map((value) => text(value)),
       anyText.map((id) => [mention(id)]),
@@ -36,7 +36,7 @@ describe('the official ADF schema', () => {
     );
     const inlines = fc.array(inline, { maxLength: 4 }).map((nodes) => nodes.flat());
 
-    fc.assert(
+    await fc.assert(
       fc.property(inlines, fc.array(inlines, { maxLength: 4 }), anyText, (first, items, typed) => {
         expect(validateAdf(document(paragraph(...first), ...bulletList(items), ...lines(typed)))).toBe(true);
       }),

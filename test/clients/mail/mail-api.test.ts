@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { HttpFetch } from '../../../src/base/ports';
 import { PermanentError, TransientError, UnknownOutcomeError } from '../../../src/base/shared/errors';
@@ -200,7 +200,7 @@ it('never includes the key in an error', async () => {
   const bodies = fc.oneof(fc.json(), fc.string(), fc.constant(`{"name":"${KEY}","ErrorCode":1}`));
 
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom<MailProvider>('postmark', 'sendgrid', 'resend'),
       fc.integer({ min: 200, max: 599 }).filter((status) => ![204, 205, 304].includes(status)),
       bodies,

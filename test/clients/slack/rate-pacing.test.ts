@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import type { StoreRef } from '../../../src/base/ports';
@@ -99,7 +99,7 @@ describe('pacing within one invocation', () => {
     expect([reads, writes]).toEqual([[], []]);
   });
 
-  it('allows exactly the calls within the limits', () => {
+  it('allows exactly the calls within the limits', async () => {
     const calls = fc.array(
       fc.record({
         gapMs: fc.oneof({ weight: 9, arbitrary: fc.nat(200) }, { weight: 1, arbitrary: fc.nat(30_000) }),
@@ -110,7 +110,7 @@ describe('pacing within one invocation', () => {
       { minLength: 100, maxLength: 200, size: 'max' },
     );
 
-    fc.assert(
+    await fc.assert(
       fc.property(calls, (asked) => {
         const { pacing, clock } = given();
         const gone = new Map<string, number[]>();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { toAuditWrite } from '../../../src/base/ledger/audit';
 import { toPersonId } from '../../../src/base/shared/brand';
@@ -55,11 +55,11 @@ async function given(events: readonly number[], messages: readonly number[]) {
 it('merges events and messages in time order, each once, however many share an instant', async () => {
   const times = fc.array(fc.integer({ min: 0, max: 9 }), { maxLength: 20, size: 'max' });
   await fc.assert(
-    fc.asyncProperty(times, times, async (...lists) => {
+    fc.property(times, times, async (...lists) => {
       const [events = [], messages = []] = lists.map((list) => list.flatMap((at) => Array<number>(45).fill(at)));
       const deps = await given(events, messages);
       const found = [];
-      for (let job: ExportJob | undefined = JOB; job !== undefined; ) {
+      for (let job: ExportJob | undefined = JOB; job !== undefined;) {
         const { read, next } = await readPeriod(deps, job);
         found.push(...read);
         expect(JSON.stringify({ next })).not.toContain('cursor');

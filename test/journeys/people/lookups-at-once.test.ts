@@ -18,7 +18,7 @@ function createSlowSlack() {
   const lookups = { inFlight: 0, most: 0 };
   let calls = 0;
   async function waitForQuiet(): Promise<void> {
-    for (let seen = -1; seen !== calls; ) {
+    for (let seen = -1; seen !== calls;) {
       seen = calls;
       for (let tick = 0; tick < QUIET_TICKS; tick += 1) await setImmediate();
     }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { clip, escapeMrkdwn } from '../../../src/messaging/blocks/limits';
 
@@ -38,8 +38,8 @@ it.each([
   expect(clip(text, limit)).toBe(clipped);
 });
 
-it('never exceeds the limit when clipping, and never splits a surrogate pair', () => {
-  fc.assert(
+it('never exceeds the limit when clipping, and never splits a surrogate pair', async () => {
+  await fc.assert(
     fc.property(anyText, fc.integer({ min: 1, max: 60 }), (text, limit) => {
       const clipped = clip(text, limit);
 
@@ -51,10 +51,10 @@ it('never exceeds the limit when clipping, and never splits a surrogate pair', (
   );
 });
 
-it('keeps the beginning of the text when clipping', () => {
+it('keeps the beginning of the text when clipping', async () => {
   const seen = fc.string({ unit: 'grapheme', maxLength: 60 }).filter((text) => !UNSEEN.test(text));
 
-  fc.assert(
+  await fc.assert(
     fc.property(seen, fc.integer({ min: 1, max: 60 }), (text, limit) => {
       expect(text.startsWith(clip(text, limit).replace(/…$/, ''))).toBe(true);
     }),
@@ -77,8 +77,8 @@ it.each(['rollback_plan_v2', 'curl localhost:8080:tcp ~/app/*.log', '`npm ci`', 
   },
 );
 
-it('leaves no mentions or links after escaping', () => {
-  fc.assert(
+it('leaves no mentions or links after escaping', async () => {
+  await fc.assert(
     fc.property(anyText, (text) => {
       expect(escapeMrkdwn(text)).not.toMatch(/[<>]/);
       expect(escapeMrkdwn(text)).not.toMatch(/&(?!(?:amp|lt|gt);)/);
@@ -91,8 +91,8 @@ it('leaves no mentions or links after escaping', () => {
 it.each([
   ['escapeMrkdwn cuts after escaping', (text: string, limit: number) => escapeMrkdwn(text, limit)],
   ['clip cuts escaped text', (text: string, limit: number) => clip(escapeMrkdwn(text), limit)],
-])('%s, without splitting entities or surrogate pairs', (_claim, cut) => {
-  fc.assert(
+])('%s, without splitting entities or surrogate pairs', async (_claim, cut) => {
+  await fc.assert(
     fc.property(anyText, fc.integer({ min: 1, max: 60 }), (text, limit) => {
       const clipped = cut(text, limit);
 
@@ -104,11 +104,11 @@ it.each([
   );
 });
 
-it('keeps the visible text when escaping', () => {
+it('keeps the visible text when escaping', async () => {
   const words = fc.string({ unit: fc.constantFrom(...'&<>abc;|@!# *_~`:') });
   const read = (text: string) => text.replace(/&lt;/g, '<').replace(/&gt;/g, '>').replace(/&amp;/g, '&');
 
-  fc.assert(
+  await fc.assert(
     fc.property(words, (text) => {
       expect(read(escapeMrkdwn(text))).toBe(text);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, expectTypeOf, it } from 'vitest';
 import { checkBlocks, visibleLength } from '../../../sandbox/slack/blocks';
 import type { Message, OneOffMessage } from '../../../src/clients/slack/client';
@@ -42,12 +42,12 @@ it('keeps the buttons of a message with too many blocks', () => {
   expect([message.blocks.length, actionsOf(message)]).toEqual([50, ['approve']]);
 });
 
-it('stays within Slack’s limits for any paragraphs, without cutting markup in half', () => {
+it('stays within Slack’s limits for any paragraphs, without cutting markup in half', async () => {
   const paragraph = fc
     .tuple(fc.string({ unit: 'grapheme', minLength: 1, maxLength: 8 }), fc.integer({ min: 1, max: 80 }))
     .map(([word, times]) => `${escapeMrkdwn(word)} <@U0BEN0001> ${slackDate(0)}`.repeat(times));
 
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(paragraph, { minLength: 1, maxLength: 70, size: 'max' }), (paragraphs) => {
       const message = renderAnswer(paragraphs);
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { deferForQuietHours, quietUntil } from '../../../src/messaging/core/quiet';
 import { createPreferences, quietHoursEnd } from '../../../src/messaging/delivery/preferences';
@@ -23,12 +23,12 @@ describe('quiet hours', () => {
     expect(quietUntil(preferences, wallClock, START)).toBe(wait === undefined ? undefined : START + wait);
   });
 
-  it('never delay a notification by a whole day', () => {
+  it('never delay a notification by a whole day', async () => {
     const time = fc
       .tuple(fc.nat(23), fc.nat(59))
       .map((parts) => parts.map((n) => String(n).padStart(2, '0')).join(':'));
 
-    fc.assert(
+    await fc.assert(
       fc.property(time, time, time, (from, to, now) => {
         const until = quietUntil({ timeZone: 'UTC', quietHours: { from, to } }, now, START);
 

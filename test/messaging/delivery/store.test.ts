@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readersOf } from '../../../src/approvals/core/steps/steps';
 import { takeClaim } from '../../../src/base/ledger/claim';
@@ -55,8 +55,8 @@ describe('the key of a notification', () => {
     expect(notificationKey(approval, planned)).not.toBe(notificationKey(APPROVAL, toAda));
   });
 
-  it('is short, has only legal characters and does not name the person', () => {
-    fc.assert(
+  it('is short, has only legal characters and does not name the person', async () => {
+    await fc.assert(
       fc.property(someAccount, fc.nat(), (account, step) => {
         const key = notificationKey(APPROVAL, { ...toAda, step, recipient: toAccountId(account) });
 

@@ -1,5 +1,5 @@
 import { Ajv } from 'ajv';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import type { Approval } from '../../../src/approvals/core/model';
@@ -168,9 +168,9 @@ const schema = readContract('slack/known-block.schema.json');
 describe.skipIf(schema === undefined)('every block', () => {
   const validate = new Ajv({ strict: false }).compile(z.looseObject({}).parse(schema ?? {}));
 
-  it('is valid and within Slack’s limits for any names', () => {
+  it('is valid and within Slack’s limits for any names', async () => {
     const word = fc.string({ unit: 'binary', minLength: 1, maxLength: 255 });
-    fc.assert(
+    await fc.assert(
       fc.property(word, word, word, (name, title, person) => {
         const steps = [userStep([BEN, CLEO], { type: 'all' }, name)];
         const approvals = [

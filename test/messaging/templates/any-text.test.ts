@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseAdf } from '../../../sandbox/atlassian/adf';
 import { visibleLength } from '../../../sandbox/slack/blocks';
@@ -47,10 +47,10 @@ const contentWith = (task: string): MessageContent => ({
   details: [{ text: [{ person: RITA }], comment: task }],
 });
 
-it('renders a message that Slack and Jira accept, for any accepted template and any value', () => {
+it('renders a message that Slack and Jira accept, for any accepted template and any value', async () => {
   const body = repeated(template, 1_500).filter((each) => problemsOf(each).length === 0);
   const label = template.filter((each) => problemsOf('Text', each).length === 0);
-  fc.assert(
+  await fc.assert(
     fc.property(body, label, repeated(value, 6_000), (text, title, task) => {
       const message = renderSlackMessage(contentWith(task), readerOf(text, title));
       // An update has stricter limits than a post.
@@ -76,8 +76,8 @@ function markupIn(body: string, task: string): readonly string[] {
   ];
 }
 
-it('never lets a value add a mention, link or style, even in a template that the editor would refuse', () => {
-  fc.assert(
+it('never lets a value add a mention, link or style, even in a template that the editor would refuse', async () => {
+  await fc.assert(
     fc.property(template, value, (body, task) => {
       const usual = new Set(markupIn(body, 'word'));
       expect(markupIn(body, `${task}x`).filter((each) => !usual.has(each))).toEqual([]);

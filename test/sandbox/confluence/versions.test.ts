@@ -107,7 +107,7 @@ it('paginates the list of versions', async () => {
   for (let number = 2; number < 6; number += 1) await ask(`PUT ${PAGE}`, edit(number, `${number}`));
   const seen: unknown[] = [];
 
-  for (let next = `${PAGE}/versions?limit=2`; next !== ''; ) {
+  for (let next = `${PAGE}/versions?limit=2`; next !== '';) {
     const { results, _links } = versions.parse(await (await ask(`GET ${next}`)).json());
     seen.push(results.map(({ number }) => number));
     next = _links.next ?? '';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CODE_LETTERS, toCode } from '../../../src/site/people/link-codes';
 import { ADA, BEN } from '../../support/builders';
@@ -89,8 +89,8 @@ describe('a link code', () => {
     expect(toCode(typed)).toBe('ABCD2345');
   });
 
-  it('is either well-formed or undefined for any typed text', () => {
-    fc.assert(
+  it('is either well-formed or undefined for any typed text', async () => {
+    await fc.assert(
       fc.property(fc.string(), (typed) => {
         const code = toCode(typed);
         expect(code === undefined || /^[2-9A-HJKMNP-Z]{8}$/.test(code)).toBe(true);

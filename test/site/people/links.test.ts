@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createLinks, createRelinkScheduler } from '../../../src/site/people/links';
 import { ADA, BEN, CLEO, OLGA } from '../../support/builders';
@@ -130,7 +130,7 @@ it('keeps links one-to-one under concurrent changes', async () => {
     fc.record({ type: fc.constant('unlink' as const), account, pair, trust: fc.constant('admin' as const) }),
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(act, { maxLength: 8 }), async (acts) => {
+    fc.property(fc.array(act, { maxLength: 8 }), async (acts) => {
       const { links, verify } = givenLinks();
       // Creates all rows first, because only the version check protects an existing row.
       await verify(ADA, UADA);

@@ -189,9 +189,7 @@ function cannotPassWithout(step: QuorumInput & Pick<Step, 'vote'>, person: Perso
 type DefinedRole = 'approver' | 'required' | 'instead' | 'escalation' | 'moderator';
 
 type RoleInDefinition =
-  | { readonly role: 'owner' }
-  | { readonly role: 'told' }
-  | { readonly role: DefinedRole; readonly step: number };
+  { readonly role: 'owner' } | { readonly role: 'told' } | { readonly role: DefinedRole; readonly step: number };
 
 const peopleOf = (source?: ApproverSource): readonly AccountId[] => (source?.type === 'user' ? source.people : []);
 

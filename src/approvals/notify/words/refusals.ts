@@ -12,12 +12,7 @@ export const HOW_TO_NEED_NO_APPROVAL =
 
 /** Why a person's action was refused. */
 export type RefusalReason =
-  | ApprovalRefusal
-  | StartRefusal
-  | 'out-of-scope'
-  | 'definition-gone'
-  | 'direct-off'
-  | 'not-found';
+  ApprovalRefusal | StartRefusal | 'out-of-scope' | 'definition-gone' | 'direct-off' | 'not-found';
 
 /** `about` is how the text refers to the subject, such as `this page`. */
 type Text = string | ((about: string) => string);

@@ -46,7 +46,7 @@ export function toRota({ timeZone, layers, holidays, imported: shifts, overrides
   }
 
   function* walk({ from, until }: TimeSpan): Generator<Duty> {
-    for (let at = from; at < until; ) {
+    for (let at = from; at < until;) {
       const duty = dutyFrom(at);
       yield duty;
       at = duty.until;

@@ -48,7 +48,7 @@ function seriesIn(schedule: Schedule, zone: Zone, span: TimeSpan): ReadonlyMap<s
 function shiftsOf(layer: Layer, holidays: readonly string[], zone: Zone, span: TimeSpan): readonly Shift[] {
   const { dutyAt } = turnsOfLayer(layer, holidays, zone);
   const shifts: Shift[] = [];
-  for (let { from } = span; from < span.until; ) {
+  for (let { from } = span; from < span.until;) {
     const { person, until } = dutyAt(from);
     if (person !== undefined) shifts.push({ person, from, until });
     from = until;

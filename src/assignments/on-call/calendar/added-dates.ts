@@ -1,5 +1,5 @@
 import type { VEvent } from 'node-ical';
-import { Temporal } from 'temporal-polyfill';
+import { Temporal } from 'temporal-polyfill/implementation';
 import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { lineOf } from '../../../base/shared/text/calendar-text';

@@ -1,5 +1,5 @@
 import type { DateWithTimeZone, EventInstance, ParameterValue, VEvent } from 'node-ical';
-import { Temporal } from 'temporal-polyfill';
+import { Temporal } from 'temporal-polyfill/implementation';
 import type { Instant } from '../../../base/shared/brand';
 import { isTimeZone } from '../../../base/time/wall-clock';
 import type { TimeSpan } from '../../schema/schedule-schema';

@@ -1,5 +1,5 @@
 import { expandRecurringEvent, sync, type VEvent } from 'node-ical';
-import { Temporal } from 'temporal-polyfill';
+import { Temporal } from 'temporal-polyfill/implementation';
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import { err, ok, type Result } from '../../../base/shared/result';

@@ -72,7 +72,7 @@ export async function startExport(
   const pool = input.pool === undefined ? undefined : await deps.pools.findPool(input.pool);
   if (input.pool !== undefined && pool === undefined) return refused('This pool no longer exists.', 'pool');
 
-  const { Temporal } = await import('temporal-polyfill');
+  const { Temporal } = await import('temporal-polyfill/implementation');
   const timeZone = isTimeZone(Temporal, input.timeZone) ? input.timeZone : 'UTC';
   const scope = { subject: subject && { kind: subject.kind, id: subject.id }, pool, person, from, to };
   const { accountId: by, siteUrl: site } = caller;

@@ -77,11 +77,7 @@ export type FormSubmission = SlackOrigin & {
 };
 
 type Interaction =
-  | MessageClick
-  | HomeClick
-  | DialogClick
-  | FormSubmission
-  | { readonly kind: 'unsupported'; readonly type: string };
+  MessageClick | HomeClick | DialogClick | FormSubmission | { readonly kind: 'unsupported'; readonly type: string };
 
 const withId = z.object({ id: anyText });
 const teamOrNone = z.nullish(anyText);

@@ -10,11 +10,7 @@ import type { KnownWorkspace, Link, SlackLookup, SlackMember, SlackPair, Trust }
 
 /** Why a Slack user is rejected even though their email matches. */
 export type Mismatch =
-  | 'slack-deactivated'
-  | 'slack-bot'
-  | 'slack-elsewhere'
-  | 'slack-guest'
-  | 'slack-email-unconfirmed';
+  'slack-deactivated' | 'slack-bot' | 'slack-elsewhere' | 'slack-guest' | 'slack-email-unconfirmed';
 
 /**
  * Mail servers and both products ignore case in practice. Nothing else is normalized: only the mail server knows who

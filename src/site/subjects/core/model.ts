@@ -326,9 +326,7 @@ export type SpaceArchiveEvent = {
 
 /** Events that Baton does not handle are `unsupported`, not errors. */
 export type SubjectEvent =
-  | KnownSubjectEvent
-  | SpaceArchiveEvent
-  | { readonly type: 'unsupported'; readonly eventType: string };
+  KnownSubjectEvent | SpaceArchiveEvent | { readonly type: 'unsupported'; readonly eventType: string };
 
 /** The number of characters of each part that a fingerprint stores. */
 export const EXCERPT_CHARS = 200;

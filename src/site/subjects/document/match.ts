@@ -13,9 +13,7 @@ import { affordsSplitting, MAX_WORK, type Work } from './words';
 
 /** A block that was removed, added, or is in both versions. */
 export type BlockMatch =
-  | { readonly old: Block; readonly now?: undefined }
-  | { readonly old?: undefined; readonly now: Block }
-  | Pair;
+  { readonly old: Block; readonly now?: undefined } | { readonly old?: undefined; readonly now: Block } | Pair;
 
 export type Pair = { readonly old: Block; readonly now: Block; readonly isMoved?: boolean };
 

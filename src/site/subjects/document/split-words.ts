@@ -31,7 +31,7 @@ const splitProse = (text: string): readonly string[] =>
 
 /** A long text is slow to segment at once. A chunk's last words may be cut, so they are left for the next chunk. */
 function* segmentsOf(text: string): Generator<string> {
-  for (let start = 0; start < text.length; ) {
+  for (let start = 0; start < text.length;) {
     const chunk = text.slice(start, start + CHUNK_CHARS).replace(HALF_CHARACTER_AT_END, '');
     const segments = Array.from(segmenter.segment(chunk), ({ segment }) => segment);
     const isLastChunk = start + chunk.length === text.length;

@@ -7,11 +7,7 @@ import { approvalTexts } from '../texts/approval';
 import { withApproval, withoutApproval } from './approvals';
 
 type ApprovalCall =
-  | 'approvals/start'
-  | 'approvals/decide'
-  | 'approvals/withdraw'
-  | 'approvals/act'
-  | 'approvals/retry-action';
+  'approvals/start' | 'approvals/decide' | 'approvals/withdraw' | 'approvals/act' | 'approvals/retry-action';
 export type PanelCommand = { [C in ApprovalCall]: { call: C } & Omit<Input<C>, 'requestId'> }[ApprovalCall];
 
 /** An action that the viewer took, and the resulting approval. */

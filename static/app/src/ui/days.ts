@@ -19,7 +19,7 @@ export const toggleDay = (days: readonly number[], changed: number): readonly nu
 /** The same time of day, this many weekdays later. */
 export function weekdaysAfter(at: number, weekdays: number): number {
   const date = new Date(at);
-  for (let left = weekdays; left > 0; ) {
+  for (let left = weekdays; left > 0;) {
     date.setDate(date.getDate() + 1);
     if (date.getDay() !== 0 && date.getDay() !== 6) left -= 1;
   }

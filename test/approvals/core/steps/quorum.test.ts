@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Quorum, QuorumRule } from '../../../../src/approvals/core/definition';
 import type { Approver, DecisionKind } from '../../../../src/approvals/core/model';
@@ -211,11 +211,11 @@ const [approvedByRest, rejectedByRest] = [answerForUndecided('approve'), answerF
 describe('the result for any quorum and any decisions', () => {
   const given = [someQuorum, someApprovers] as const;
 
-  it('ignores the order of approvers', () => {
+  it('ignores the order of approvers', async () => {
     const shuffled = someApprovers.chain((people) =>
       fc.tuple(fc.constant(people), fc.shuffledSubarray([...people], { minLength: people.length })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(someQuorum, shuffled, (quorum, [people, others]) => {
         expect(resultFor(quorum, others)).toBe(resultFor(quorum, people));
         expect(tallyFor(quorum, others)).toEqual(tallyFor(quorum, people));
@@ -223,8 +223,8 @@ describe('the result for any quorum and any decisions', () => {
     );
   });
 
-  it('keeps a step approved after another approval', () => {
-    fc.assert(
+  it('keeps a step approved after another approval', async () => {
+    await fc.assert(
       fc.property(...given, (quorum, people) => {
         fc.pre(resultFor(quorum, people) === 'approved');
         expect(resultFor(quorum, answering(people, 'approve'))).toBe('approved');
@@ -232,8 +232,8 @@ describe('the result for any quorum and any decisions', () => {
     );
   });
 
-  it('never reopens or approves a rejected or deadlocked step after another decision', () => {
-    fc.assert(
+  it('never reopens or approves a rejected or deadlocked step after another decision', async () => {
+    await fc.assert(
       fc.property(...given, fc.constantFrom('approve', 'reject', 'abstain'), (quorum, people, kind) => {
         const result = resultFor(quorum, people);
         fc.pre(result === 'rejected' || result === 'out-of-reach');
@@ -242,8 +242,8 @@ describe('the result for any quorum and any decisions', () => {
     );
   });
 
-  it('keeps a step rejected if all others approve', () => {
-    fc.assert(
+  it('keeps a step rejected if all others approve', async () => {
+    await fc.assert(
       fc.property(...given, (quorum, people) => {
         fc.pre(resultFor(quorum, people) === 'rejected');
         expect(resultFor(quorum, approvedByRest(people))).toBe('rejected');
@@ -251,8 +251,8 @@ describe('the result for any quorum and any decisions', () => {
     );
   });
 
-  it('leaves a step open only if the undecided approvers can still approve or reject it', () => {
-    fc.assert(
+  it('leaves a step open only if the undecided approvers can still approve or reject it', async () => {
+    await fc.assert(
       fc.property(...given, (quorum, people) => {
         fc.pre(resultFor(quorum, people) === 'open');
         const ends = [resultFor(quorum, approvedByRest(people)), resultFor(quorum, rejectedByRest(people))];
@@ -261,16 +261,16 @@ describe('the result for any quorum and any decisions', () => {
     );
   });
 
-  it('leaves no step open after all have decided', () => {
-    fc.assert(
+  it('leaves no step open after all have decided', async () => {
+    await fc.assert(
       fc.property(...given, (quorum, people) => {
         expect(resultFor(quorum, approvedByRest(people))).not.toBe('open');
       }),
     );
   });
 
-  it('never approves without an approval or rejects without a rejection', () => {
-    fc.assert(
+  it('never approves without an approval or rejects without a rejection', async () => {
+    await fc.assert(
       fc.property(...given, (quorum, people) => {
         const { approved, rejected } = tallyFor(quorum, people);
         const result = resultFor(quorum, people);
@@ -280,8 +280,8 @@ describe('the result for any quorum and any decisions', () => {
     );
   });
 
-  it('approves exactly when the required approvals are in, unless rejections fail the step', () => {
-    fc.assert(
+  it('approves exactly when the required approvals are in, unless rejections fail the step', async () => {
+    await fc.assert(
       fc.property(...given, (quorum, people) => {
         const { approved, needed, people: count } = tallyFor(quorum, people);
         fc.pre(count > 0 && quorum.fail === undefined);

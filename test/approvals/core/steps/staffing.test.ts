@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { StepExclusion } from '../../../../src/approvals/core/definition';
 import { MAX_LISTED_INACTIVE, type StaffingContext, staffingOf } from '../../../../src/approvals/core/steps/staffing';
@@ -179,8 +179,8 @@ describe('staffingOf with any people and delegations', () => {
     })
     .map(contextWith);
 
-  it('never selects excluded people as approvers or delegates, and gives each person one role', () => {
-    fc.assert(
+  it('never selects excluded people as approvers or delegates, and gives each person one role', async () => {
+    await fc.assert(
       fc.property(someFound, someAround, (people, about) => {
         const staffing = staffingOf({ people }, about);
         const barred: readonly (PersonId | undefined)[] = about.exclude
@@ -198,8 +198,8 @@ describe('staffingOf with any people and delegations', () => {
     );
   });
 
-  it('selects or excludes each person found, unless there are too many', () => {
-    fc.assert(
+  it('selects or excludes each person found, unless there are too many', async () => {
+    await fc.assert(
       fc.property(someFound, someAround, (people, about) => {
         const staffing = staffingOf({ people }, about);
         const accounted = new Set([...idsOf(staffing.people), ...idsOf(staffing.excluded)]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Vote } from '../../../../src/approvals/core/definition';
 import { countVotes, resultOf, type VoteResult } from '../../../../src/approvals/core/steps/vote';
@@ -51,9 +51,9 @@ describe('resultOf', () => {
     ).toEqual(result);
   });
 
-  it('does not depend on the order of votes, and returns an option with the most votes', () => {
+  it('does not depend on the order of votes, and returns an option with the most votes', async () => {
     const ballots = fc.array(fc.uniqueArray(fc.nat(3)), { maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         ballots,
         fc.constantFrom<Vote['tie']>('first', 'reject', 'moderator', 'deadlock'),

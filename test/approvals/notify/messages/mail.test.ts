@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { mailTime } from '../../../../src/messaging/templates/mail';
 import { DECISION_PAGE, inMail, inMention } from '../../../support/approval-messages';
@@ -86,7 +86,7 @@ it('escapes all names', async () => {
   const usual = await inMail(approvalOf());
 
   await fc.assert(
-    fc.asyncProperty(typed, typed, typed, async (name, title, requester) => {
+    fc.property(typed, typed, typed, async (name, title, requester) => {
       const mail = await inMail(approvalOf({ name, subject: { title } }), {
         people: peopleOf([RITA], { [RITA]: requester }),
       });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { effectsOf } from '../../../../src/approvals/core/approval';
 import type { Definition, StepDefinition } from '../../../../src/approvals/core/definition';
@@ -353,8 +353,8 @@ describe('plan, after any sequence of commands', () => {
   const isSubjectDeleted = (approval: Approval) =>
     approval.subjectDeleted === true || (approval.status === 'cancelled' && approval.cancelled === 'subject-deleted');
 
-  it('plans each notification once, and updates the subject unless it is deleted', () => {
-    always((rows, approval, news) => {
+  it('plans each notification once, and updates the subject unless it is deleted', async () => {
+    await always((rows, approval, news) => {
       const isDeleted = isSubjectDeleted(approval);
       const mayChangeVerdict = news.some(({ event }) => event.type !== 'approval.renewing');
       const hasSettled = !isDeleted && news.some(({ event }) => event.type === 'approval.settled');
@@ -369,8 +369,8 @@ describe('plan, after any sequence of commands', () => {
     });
   });
 
-  it('sends a request to each person who has become able to decide', () => {
-    fc.assert(
+  it('sends a request to each person who has become able to decide', async () => {
+    await fc.assert(
       fc.property(someDefinition, someHistory, (what, history) => {
         const asking = (approval: Approval) =>
           approval.steps.flatMap((each, index) =>
@@ -394,8 +394,8 @@ describe('plan, after any sequence of commands', () => {
     );
   });
 
-  it('updates the request of each person who can no longer decide', () => {
-    fc.assert(
+  it('updates the request of each person who can no longer decide', async () => {
+    await fc.assert(
       fc.property(someDefinition, someHistory, (what, history) => {
         for (const { before, after: approval, events, sequence } of walk(what, history).turns) {
           const rows = plan(approval, numbered(events, sequence));
@@ -574,8 +574,8 @@ describe('the plan for channels', () => {
     expect(plannedInChannels(what, ...commands)).toEqual(expected);
   });
 
-  it('posts a message whenever a step opens or starts a new round', () => {
-    fc.assert(
+  it('posts a message whenever a step opens or starts a new round', async () => {
+    await fc.assert(
       fc.property(someDefinition, someHistory, (what, history) => {
         for (const { before, after: approval, events, sequence } of walk(what, history).turns) {
           const rows = planInChannels(approval, numbered(events, sequence));

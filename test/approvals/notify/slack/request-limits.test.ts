@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
 import type { Approval } from '../../../../src/approvals/core/model';
@@ -173,10 +173,10 @@ it('marks all mrkdwn as verbatim', () => {
   expect(verbatim).toHaveLength(marked.length);
 });
 
-it('stays within Slack’s limits for any names', () => {
+it('stays within Slack’s limits for any names', async () => {
   const word = fc.string({ unit: 'binary', minLength: 1, maxLength: 255 });
 
-  fc.assert(
+  await fc.assert(
     fc.property(word, word, word, word, (name, title, stepName, person) => {
       const message = rendered(
         { name, subject: { title }, steps: [userStep([BEN, CLEO], ALL, stepName)], decisions: [[CLEO, 'reject']] },

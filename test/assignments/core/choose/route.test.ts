@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type Candidate, chooseCandidate, type RoutingRequest } from '../../../../src/assignments/core/choose/route';
 import { nextTurnAt } from '../../../../src/assignments/core/choose/team';
@@ -138,7 +138,7 @@ it('lets a person returning from vacation catch up gradually over five days', ()
   expect([0, 2.5, 5].map(inARow)).toEqual([0, 3, 6]);
 });
 
-it('returns the same result regardless of the order of the pool members', () => {
+it('returns the same result regardless of the order of the pool members', async () => {
   const person = fc.record({
     open: fc.nat(3),
     turnAt: fc.nat(2),
@@ -146,7 +146,7 @@ it('returns the same result regardless of the order of the pool members', () => 
     isAway: fc.boolean(),
     backAt: fc.constantFrom(0, NOW),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(person), fc.constantFrom(...STRATEGIES), (people, strategy) => {
       const pool = people.map((each, n) => candidate(`person${n}`, each));
       expect(chooseCandidate({ strategy }, pool.toReversed(), NOW)).toEqual(chooseCandidate({ strategy }, pool, NOW));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { toRota } from '../../../../src/assignments/core/on-call/rotation';
 import { daysFrom } from '../../../../src/assignments/core/on-call/spans';
@@ -124,8 +124,8 @@ describe('around a daylight saving time change', () => {
     days: fc.subarray([1, 2, 3, 4, 5, 6, 7], { minLength: 1 }),
   });
 
-  it('keeps exactly one person on call, in rotation order, and hands over at the local time', () => {
-    fc.assert(
+  it('keeps exactly one person on call, in rotation order, and hands over at the local time', async () => {
+    await fc.assert(
       fc.property(change, clock, ({ timeZone, at }, handOver) => {
         const { rota } = new GivenSchedule([layer({ unit: 'day', handOver })], { timeZone });
         const duties = rota.duties(daysFrom(at - 3 * 86_400_000, 7)).slice(1);
@@ -138,9 +138,9 @@ describe('around a daylight saving time change', () => {
     );
   });
 
-  it('keeps the person on call when others are added, removed or reordered', () => {
+  it('keeps the person on call when others are added, removed or reordered', async () => {
     const others = fc.shuffledSubarray([IDA, JON, KIM, LEO, LEAD]);
-    fc.assert(
+    await fc.assert(
       fc.property(
         change,
         anyLayer,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Pool, pool } from '../../../../src/assignments/schema/pool-schema';
 import { poolRule, type RoutingRule } from '../../../../src/assignments/schema/table-schema';
 import { type AccountId, toAccountId } from '../../../../src/base/shared/brand';

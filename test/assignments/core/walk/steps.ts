@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { POSITIONS, type SwitchPosition } from '../../../../src/assignments/core/codes';
 import type { AssignmentCommand } from '../../../../src/assignments/core/command';
 import type { Fields } from './jira-item';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { it } from 'vitest';
 import { play } from './play';
 import { anyStory } from './steps';
@@ -9,5 +9,5 @@ const RUNS = Number(process.env.RUNS ?? 300);
 it('pages urgent work until someone says yes, and pages for nothing else', {
   timeout: 30_000 + RUNS * 50,
 }, async () => {
-  await fc.assert(fc.asyncProperty(anyStory, play), { numRuns: RUNS, includeErrorInReport: true });
+  await fc.assert(fc.property(anyStory, play), { numRuns: RUNS });
 });

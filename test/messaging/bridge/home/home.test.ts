@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Approval } from '../../../../src/approvals/core/model';
 import { toRequest, toTask } from '../../../../src/approvals/slack/inbox';
@@ -151,9 +151,9 @@ describe('App Home', () => {
     expect(found).not.toContain('remind');
   });
 
-  it('stays within 100 blocks for any content', () => {
+  it('stays within 100 blocks for any content', async () => {
     const word = fc.string({ unit: 'binary', minLength: 1, maxLength: 255 });
-    fc.assert(
+    await fc.assert(
       fc.property(word, word, word, (name, title, person) => {
         const approval = approvalOf({
           name,

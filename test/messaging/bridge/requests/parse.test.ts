@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseInteraction } from '../../../../src/messaging/bridge/requests/parse';
 import {
@@ -187,7 +187,7 @@ it('reads a click on an App Home button', () => {
   });
 });
 
-it('never throws, whatever the body contains', () => {
+it('never throws, whatever the body contains', async () => {
   const known = fc.record(Object.fromEntries(Object.keys(clickPayload()).map((name) => [name, fc.jsonValue()])), {
     requiredKeys: [],
   });
@@ -198,7 +198,7 @@ it('never throws, whatever the body contains', () => {
     fc.json().map((text) => `payload=${text}`),
   );
 
-  fc.assert(
+  await fc.assert(
     fc.property(body, (text) =>
       ['button', 'home-button', 'submission', 'unsupported'].includes(parseInteraction(text).kind),
     ),

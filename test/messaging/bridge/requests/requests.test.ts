@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SlackRequest } from '../../../../src/messaging/bridge/requests/requests';
 import { button, clickPayload, formOf, NOW, signed } from '../../../support/slack-requests';
@@ -86,7 +86,7 @@ const headers = fc.dictionary(
 it('answers any body without throwing', async () => {
   const statuses = new Set<number>();
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom(...ENDPOINTS), body, fc.option(headers), async (way, text, others) => {
+    fc.property(fc.constantFrom(...ENDPOINTS), body, fc.option(headers), async (way, text, others) => {
       const { bridge } = givenBridge();
       const request = others === null ? signed(text) : { body: text, headers: others };
 

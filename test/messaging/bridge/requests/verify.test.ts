@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { verify } from '../../../../src/messaging/bridge/requests/verify';
 import { NOW, SECRET, signed } from '../../../support/slack-requests';
@@ -119,10 +119,10 @@ describe('while the signing secret is being rotated', () => {
   });
 });
 
-it('refuses a body with any changed character', () => {
+it('refuses a body with any changed character', async () => {
   const body = fc.string({ unit: 'binary', minLength: 1, maxLength: 60 });
 
-  fc.assert(
+  await fc.assert(
     fc.property(body, fc.nat(), fc.string({ unit: 'binary', maxLength: 1 }), (text, position, other) => {
       const characters = [...text];
       const index = position % characters.length;
@@ -135,7 +135,7 @@ it('refuses a body with any changed character', () => {
   );
 });
 
-it('refuses random requests without throwing', () => {
+it('refuses random requests without throwing', async () => {
   const seconds = String(Math.floor(NOW / 1_000));
   const header = fc.oneof(
     fc.string({ unit: 'binary', maxLength: 80 }),
@@ -152,7 +152,7 @@ it('refuses random requests without throwing', () => {
   const halves = fc.array(fc.nat(0xffff), { maxLength: 40 }).map((units) => String.fromCharCode(...units));
   const body = fc.oneof(fc.string({ unit: 'binary' }), halves);
 
-  fc.assert(
+  await fc.assert(
     fc.property(body, headers, (text, given) => {
       expect(verify({ body: text, headers: { ...given } }, [{ secret: SECRET }, { secret: 'new' }], NOW).ok).toBe(
         false,

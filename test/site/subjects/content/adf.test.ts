@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { asRecord } from '../../../../src/base/shared/parse';
 import { ADF_SCHEMA } from '../../../support/adf-schema';
@@ -86,8 +86,8 @@ describe('the fingerprint of ADF', () => {
     expect(new Set(named)).toEqual(new Set([...DOCUMENTED.map(({ type }) => type), 'external']));
   });
 
-  it.each(KINDS)('depends on the text in $type, and on the type itself unless it is ignored', (kind) => {
-    fc.assert(
+  it.each(KINDS)('depends on the text in $type, and on the type itself unless it is ignored', async (kind) => {
+    await fc.assert(
       fc.property(sampleOf(kind), surroundings, (sample, around) => {
         const digest = digestWithin([sample, ...around], false);
 
@@ -100,8 +100,8 @@ describe('the fingerprint of ADF', () => {
 
   it.each(KINDS.flatMap((kind) => Object.keys(kind.attributes).map((name) => [kind.type, name, kind] as const)))(
     'depends on %s.%s unless that attribute is ignored',
-    (_type, name, kind) => {
-      fc.assert(
+    async (_type, name, kind) => {
+      await fc.assert(
         fc.property(
           sampleOf(kind),
           valueFor(kind.attributes[name]),
@@ -121,7 +121,7 @@ describe('the fingerprint of ADF', () => {
     },
   );
 
-  it('stays the same when a document is saved again with new IDs and its attributes in another order', () => {
+  it('stays the same when a document is saved again with new IDs and its attributes in another order', async () => {
     const saves = anyKind.chain((kind) =>
       fc.tuple(
         sampleOf(kind),
@@ -129,7 +129,7 @@ describe('the fingerprint of ADF', () => {
       ),
     );
 
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(saves), fc.boolean(), (pairs, isLoose) => {
         const again = pairs.map(([{ kind, attrs }, noise]) => ({
           kind,

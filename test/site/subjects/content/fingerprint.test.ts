@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fingerprintOf } from '../../../../src/site/subjects/content/fingerprint';
 import { changesBetween } from '../../../../src/site/subjects/core/changes';
@@ -89,13 +89,13 @@ describe('a content fingerprint', () => {
     expect(of({}, changePolicy({ parts: ['constructor', '__proto__'] })).parts).toEqual({});
   });
 
-  it('has the same digest if and only if no change is reported', () => {
+  it('has the same digest if and only if no change is reported', async () => {
     const someParts = fc.dictionary(
       fc.constantFrom('title', 'body', 'summary'),
       fc.constantFrom('', ' ', 'a', 'a b', 'a  b'),
     );
 
-    fc.assert(
+    await fc.assert(
       fc.property(someParts, someParts, fc.boolean(), (one, other, ignoreWhitespace) => {
         const [a, b] = [one, other].map((parts) => of(parts, changePolicy({ ignoreWhitespace })));
         if (a === undefined || b === undefined) throw new Error('two went in');

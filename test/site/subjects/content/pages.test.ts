@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MACRO_STORAGE } from '../../../../sandbox/confluence/macro';
 import { fingerprintWithSameScheme } from '../../../../src/site/subjects/content/fingerprint';
@@ -91,7 +91,7 @@ describe('the content of a page', () => {
     },
   );
 
-  it('changes with any name, attribute or text, but not with how the markup is serialized', () => {
+  it('changes with any name, attribute or text, but not with how the markup is serialized', async () => {
     const word = fc.stringMatching(/^[a-z]{1,3}$/);
     const name = fc.constantFrom('p', 'a', 'td', 'span', 'strong', 'ac:image', 'ac:task', 'ri:page', 'future');
     const element = fc.record({ name, key: word, value: word, text: word });
@@ -105,7 +105,7 @@ describe('the content of a page', () => {
         '',
       );
 
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(element, { minLength: 1 }),
         fc.nat(),

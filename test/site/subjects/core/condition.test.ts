@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Condition, factsOf, holds } from '../../../../src/site/subjects/core/condition';
 import type { SubjectFacts } from '../../../../src/site/subjects/core/model';
@@ -103,8 +103,8 @@ const { tree: someCondition } = fc.letrec<{ tree: Condition }>((tie) => ({
 }));
 
 describe('every condition', () => {
-  it('ignores facts that it does not name', () => {
-    fc.assert(
+  it('ignores facts that it does not name', async () => {
+    await fc.assert(
       fc.property(someCondition, (condition) => {
         const asked = Object.fromEntries(Object.entries(FACTS).filter(([fact]) => factsOf(condition).includes(fact)));
         expect(holds(condition, asked)).toBe(holds(condition, FACTS));
@@ -112,8 +112,8 @@ describe('every condition', () => {
     );
   });
 
-  it('with "all" is false if and only if one of its parts is false', () => {
-    fc.assert(
+  it('with "all" is false if and only if one of its parts is false', async () => {
+    await fc.assert(
       fc.property(fc.array(someCondition, { maxLength: 4 }), (parts) => {
         expect(holds(not(all(...parts)), FACTS)).toBe(holds(any(...parts.map(not)), FACTS));
       }),

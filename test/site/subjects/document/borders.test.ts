@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { compared, items, mention, messageOf, p, tags } from './given-document';
 
@@ -47,7 +47,7 @@ it('marks amounts that two similar paragraphs swap', () => {
   expect(marksOf(page(100, 200), page(200, 100))).toEqual(['100', '200', '200', '100']);
 });
 
-it('marks no word, wherever the borders were and are', () => {
+it('marks no word, wherever the borders were and are', async () => {
   const words = [BOOK, KEEP, KEEP, BOOK].join(' ').split(' ');
   const page = fc
     .subarray([...words.keys()], { maxLength: 12 })
@@ -55,7 +55,7 @@ it('marks no word, wherever the borders were and are', () => {
   const property = fc.property(page, page, (before, after) => {
     expect(messageOf(compared(before, after))).toBe('The layout or formatting changed, but no words.');
   });
-  fc.assert(property, { seed: 7, numRuns: 200 });
+  await fc.assert(property, { seed: 7, numRuns: 200 });
 });
 
 it('marks only the amount in a long page whose paragraphs were all split', () => {

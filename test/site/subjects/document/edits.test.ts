@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { paragraphBlocks, partAt } from '../../../../src/messaging/blocks/parts';
 import { passageSpans } from '../../../../src/messaging/blocks/passages';
@@ -63,7 +63,7 @@ describe.each(['storage', 'adf'] as const)('an edited document in the format %s'
     return format === 'adf' ? doc(...all) : all.join('');
   }
 
-  it('marks every added and removed word in the dialog', () => {
+  it('marks every added and removed word in the dialog', async () => {
     const property = fc.property(blocksOf(fc.oneof(WORD, WORD, fc.constantFrom('old', 'new')), 0), (blocks) => {
       const version = (own: string, other: string) =>
         written(blocks, (word, position) => ({ [own]: `${own}${position}x`, [other]: '' })[word] ?? word);
@@ -75,10 +75,10 @@ describe.each(['storage', 'adf'] as const)('an edited document in the format %s'
       expect(editedIn(styled('strike'))).toEqual(editedIn(before));
       expect(editedIn(styled('bold'))).toEqual(editedIn(after));
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 
-  it('shows a changed number among eight typos, in under 2 KB', () => {
+  it('shows a changed number among eight typos, in under 2 KB', async () => {
     const cases = blocksOf(WORD, 3).chain((blocks) => {
       const positions = [...blocks.flatMap(({ words }) => words).keys()];
       return fc.tuple(fc.constant(blocks), fc.shuffledSubarray(positions, { minLength: 9, maxLength: 9 }));
@@ -93,6 +93,6 @@ describe.each(['storage', 'adf'] as const)('an edited document in the format %s'
       expect(messageOf(comparison)).toMatch(/\[removed: [^\]]*150.*\[added: [^\]]*450/s);
       expect(JSON.stringify(linesToStore(topLines(comparison.lines))).length).toBeLessThan(2_048);
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 });
