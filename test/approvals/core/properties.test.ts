@@ -36,8 +36,8 @@ const isActive = ({ status }: Step) => status === 'open' || status === 'resolvin
 const hasPassed = ({ status }: Step) => status === 'approved' || status === 'left-out';
 
 describe('the person who decides', () => {
-  it('is an approver or a delegate, and is not excluded', () => {
-    eachTurn(({ before, command, at, answer, events }) => {
+  it('is an approver or a delegate, and is not excluded', async () => {
+    await eachTurn(({ before, command, at, answer, events }) => {
       if (command.type !== 'decide' || answer !== 'accepted') return;
       const step = decidedIn(before, events);
       const may =
@@ -76,8 +76,8 @@ describe('the person who decides', () => {
     });
   });
 
-  it('decides before the deadline, or while one that approves waits, on content that is not outdated', () => {
-    eachTurn(({ before, command, at, answer, events }) => {
+  it('decides before the deadline, or while one that approves waits, on content that is not outdated', async () => {
+    await eachTurn(({ before, command, at, answer, events }) => {
       if (command.type !== 'decide' || answer !== 'accepted') return;
       const step = decidedIn(before, events);
 
@@ -127,8 +127,8 @@ describe('a step', () => {
     });
   });
 
-  it('is approved only by its quorum, an escalation, the moderator or its deadline', () => {
-    eachTurn((turn) => {
+  it('is approved only by its quorum, an escalation, the moderator or its deadline', async () => {
+    await eachTurn((turn) => {
       for (const event of turn.events) {
         if (event.type === 'step.closed' && event.status === 'approved')
           expect(isApprovalJustified(turn, event)).toBe(true);
@@ -157,8 +157,8 @@ describe('an approval', () => {
     });
   });
 
-  it('is approved only when no step is left, at least one is approved, and the content is not outdated', () => {
-    eachTurn(({ before, after, events }) => {
+  it('is approved only when no step is left, at least one is approved, and the content is not outdated', async () => {
+    await eachTurn(({ before, after, events }) => {
       if (!events.some((event) => event.type === 'approval.closed' && event.outcome === 'approved')) return;
 
       expect(after.steps.every(hasPassed)).toBe(true);
@@ -167,8 +167,8 @@ describe('an approval', () => {
     });
   });
 
-  it('never changes a settled outcome or its decisions', () => {
-    eachTurn(({ before, after }) => {
+  it('never changes a settled outcome or its decisions', async () => {
+    await eachTurn(({ before, after }) => {
       if (before.status === 'pending' || !before.settled) return;
 
       expect([after.status, after.steps]).toEqual([before.status, before.steps]);
@@ -216,8 +216,8 @@ describe('an approval', () => {
 });
 
 describe('a command', () => {
-  it('is refused the second time', () => {
-    eachTurn(({ after, command, at, sequence, events, answer }) => {
+  it('is refused the second time', async () => {
+    await eachTurn(({ after, command, at, sequence, events, answer }) => {
       // If a lookup causes an escalation, the added person has to be looked up too.
       const isLookedUpNext = command.type === 'staff' && events.some(({ type }) => type === 'step.escalated');
       if (answer !== 'accepted' || isLookedUpNext) return;
@@ -226,16 +226,16 @@ describe('a command', () => {
     });
   });
 
-  it('always gives the same result for the same state', () => {
-    eachTurn(({ before, after, command, at, sequence, answer }) => {
+  it('always gives the same result for the same state', async () => {
+    await eachTurn(({ before, after, command, at, sequence, answer }) => {
       const again = decide(structuredClone(before), command, { at, sequence });
 
       expect(again.ok ? again.value.next : again.error).toEqual(answer === 'accepted' ? after : answer);
     });
   });
 
-  it('emits an event if it comes from a person and is accepted', () => {
-    eachTurn(({ command, answer, events }) => {
+  it('emits an event if it comes from a person and is accepted', async () => {
+    await eachTurn(({ command, answer, events }) => {
       if (command.type === 'cancel' && !('id' in command.by)) return;
       if (answer !== 'accepted' || ['staff', 'observe', 'tick'].includes(command.type)) return;
 
