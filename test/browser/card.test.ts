@@ -69,7 +69,7 @@ it('stops saying how long an approval is valid once it is outdated', async () =>
   await story.editItem('SHOP-1', PEOPLE.ada.accountId, { summary: 'Twice the price' });
   await page.reload();
 
-  await page.getByText('Changed since it was approved', { exact: true }).waitFor();
+  await page.getByText('Outdated: changed since it was approved', { exact: true }).waitFor();
   expect(await page.getByText('Valid until').count()).toBe(0);
 });
 

@@ -66,7 +66,7 @@ it('lists an outdated page in its editor’s My work, shows them the changed wor
   await page.getByRole('listitem', { name: 'Return policy' }).getByRole('button', { name: 'Request again' }).waitFor();
   await page.goBack();
 
-  await textsOf('h2').toEqual(['Changed since version 2 was approved']);
+  await textsOf('h2').toEqual(['Outdated: changed since version 2 was approved']);
   await textsOf('del, ins').toEqual(['150', '450']);
   await textsOf(BLUE_BUTTONS).toEqual(['Request again']);
   await page.getByText('Last edited by you').waitFor();
@@ -82,7 +82,7 @@ it('lists an outdated page in its editor’s My work, shows them the changed wor
 
 it('says when an edit goes to the approvers, and sends it at once on request', async () => {
   const page = await open(PANEL_STATES.renewing);
-  await textsOf('h2').toEqual([expect.stringMatching(/^Changed, goes to the approvers at \d+:\d\d/)]);
+  await textsOf('h2').toEqual([expect.stringMatching(/^Outdated: the change goes to the approvers at \d+:\d\d/)]);
 
   await press(page, 'Request now');
 

@@ -31,7 +31,11 @@ export const BURST_KINDS: readonly Kind[] = [
   ['list in Slack', 4, ({ lists }) => lists.length],
   ['open line of a list', 2, lines(isOpen)],
   ['line that shows its reader’s decision', 1, lines(({ headline }) => headline.startsWith('You '))],
-  ['line that shows an outcome', 2, lines(({ headline }) => /^(Approved|Rejected|Expired|Cancelled)$/.test(headline))],
+  [
+    'line that shows an outcome',
+    2,
+    lines(({ headline }) => /^(Approved|Rejected|Expired undecided|Cancelled)$/.test(headline)),
+  ],
   ['line that has lost its title', 0.3, lines(({ isHidden }) => isHidden)],
   ['decision after Review in a list', 2, clicksOnLines(/^(approve|reject|request-changes|abstain|vote)/)],
   ['Undo in a list', 1, clicksOnLines(/^withdraw$/)],

@@ -50,7 +50,7 @@ const DEFECTS: readonly { name: string; sign: RegExp; tamper: () => Tamper; scen
   {
     name: 'leaves Try again on a notice that has ended',
     sign: /after a new request: buttons: retry-action is refused with "Too late/,
-    tamper: () => pretended(/chat\.update/, /Resolved/),
+    tamper: () => pretended(/chat\.update/, /No action needed/),
     scenario: { ...APPROVAL, comes: 'before the outcome is final', actions: ['priority'] },
   },
 ];

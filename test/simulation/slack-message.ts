@@ -137,7 +137,7 @@ const KINDS = ['approve', 'reject', 'request-changes', 'abstain', 'vote'];
 export const kindOfChoice = (id: string) => id.replace(/-form$/, '');
 
 /** The small print of a direct request has no name. It is empty, or begins with one of these. */
-const NO_DEFINITION = /^$|^\d| asked|^(Final as of|Requested by|You can undo|Saving|Undoing|Sending)/;
+const NO_DEFINITION = /^$|^\d| asked|^(Can be undone until|Requested by|You can undo|Saving|Undoing|Sending)/;
 
 function read(message: SlackMessage, handle: string): SeenMessage {
   const texts = message.blocks.flatMap(textsOf);

@@ -197,14 +197,14 @@ describe('when people act on what was sent before the upgrade', () => {
     site.sandbox.clock.advance(10_000);
     await site.sandbox.drain();
 
-    expect(headlineOf(notice())).toMatch(/^(Resolved|No longer stuck)/);
+    expect(headlineOf(notice())).toMatch(/^(No action needed|No longer stuck)/);
   });
 
   it('resolves the notices about a hidden page once Baton can read it', async () => {
     const notices = [follow('cleo', 'Access needed: Review'), follow('ada', 'Access needed: Review')];
     await liftRestriction('Hidden draft');
 
-    for (const notice of notices) expect(headlineOf(notice())).toMatch(/^Resolved/);
+    for (const notice of notices) expect(headlineOf(notice())).toMatch(/^No action needed/);
   });
 
   it('outdates a hidden page once Baton can read its edit', async () => {

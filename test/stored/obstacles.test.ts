@@ -63,7 +63,7 @@ it('adds a refused label, and ends its notice, once the status allows it', async
 
   expect([site.labelsOf('Locked order'), headlineOf(notice())]).toEqual([
     ['signed-off'],
-    'Resolved: SHOP-6 Locked order',
+    'No action needed: SHOP-6 Locked order',
   ]);
 });
 
@@ -73,7 +73,7 @@ it('ends the notice of a failed move once a person has made it', async () => {
   await site.sandbox.jira.setStatus(idOf('Ambiguous order'), 'Done', account('cleo'));
   await site.settle(5);
 
-  expect(headlineOf(notice())).toBe('Resolved: SHOP-5 Ambiguous order');
+  expect(headlineOf(notice())).toBe('No action needed: SHOP-5 Ambiguous order');
 });
 
 it('leaves the requester’s own edit out of her outcome', async () => {
@@ -91,7 +91,7 @@ it('corrects a copy and an assignee within a day after their obstacles have gone
   await site.hours(26);
 
   expect([site.labelsOf('Copy of Handbook page'), site.labelsOf('Handbook page')]).toEqual([[], ['signed-off']]);
-  expect(headlineOf(warning())).toBe('Resolved: Copy of Handbook page');
+  expect(headlineOf(warning())).toBe('No action needed: Copy of Handbook page');
   expect(itemOf('Refused bug')?.assignee).toBe(account('bert'));
 });
 

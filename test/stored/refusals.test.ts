@@ -136,7 +136,7 @@ it.each([
   await site.settle(1);
 
   expect(itemOf(title)).toMatchObject(result);
-  expect(headlineOf(requesterNotice())).toBe(`Resolved: ${key} ${title}`);
+  expect(headlineOf(requesterNotice())).toBe(`No action needed: ${key} ${title}`);
 });
 
 it('moves the work item of an open approval whose action names no transition', async () => {

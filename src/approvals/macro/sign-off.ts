@@ -101,7 +101,7 @@ function pendingVerdict(compared: PageComparison<PendingApproval>, context: Sign
 }
 
 const OUTDATED_ADVICE =
-  'The page changed after the request. The requester can restart the approval, or undo the change.';
+  'The page changed after the request. The requester can request approval again, or undo the change.';
 
 /** The cause, and whom the approval waits for, unless those are the approvers in its rows. */
 function waitNotesOf(approval: Approval, wait: WaitState): readonly SignOffText[] {

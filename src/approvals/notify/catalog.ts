@@ -217,7 +217,7 @@ const ENTRIES = {
     reader: 'Approver, channel',
     variables: [...COMMON, 'changes'],
     label: 'Approval outdated',
-    body: `${CHANGED}. {{requester}} can restart the approval.`,
+    body: `${CHANGED}. {{requester}} can request approval again.`,
     example: OPEN,
   },
   replaced: {
@@ -297,10 +297,10 @@ const ENTRIES = {
     example: { ...OPEN, values: { result: '“Tuesday” won. Votes: Tuesday 2, Thursday 1.' } },
   },
   expired: {
-    name: 'Expired',
+    name: 'Expired undecided',
     reader: 'Requester, approvers',
     variables: [...OUTCOME, 'isRequester'],
-    label: 'Expired',
+    label: 'Expired undecided',
     body: '{{result}}{{#isRequester}} You can request approval again.{{/isRequester}}',
     example: { ...RESTART, values: { result: 'Nobody decided by the deadline.' } },
   },
@@ -487,7 +487,7 @@ export const approvalCatalog = defineCatalog('approval', VARIABLES, ENTRIES, {
     approved: { undone: 'Undone', 'news-hidden': 'No longer shown to others' },
     cancelled: { restored: 'Page restored', archived: 'Approval archived', deleted: 'Approval deleted' },
     'vote-ready': { 'vote-not-ready': 'No longer to close' },
-    'edit-waiting': { 'sent-for-approval': 'Sent for approval', 'edit-resolved': 'Resolved' },
+    'edit-waiting': { 'sent-for-approval': 'Sent for approval', 'edit-resolved': 'No action needed' },
     'question-colleague': {
       'question-answered': 'After answering',
       'question-answered-by': 'Someone else answered',

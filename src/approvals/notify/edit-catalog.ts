@@ -101,7 +101,7 @@ export const EDIT_ENTRIES = {
     name: 'Notice about an edit, resolved',
     reader: 'Editors, requester or page owner',
     variables: COMMON,
-    label: 'Resolved',
+    label: 'No action needed',
     body: MORE_MAY_FOLLOW,
     only: 'slack',
     example: ON_PAGE,

@@ -27,7 +27,7 @@ export type NoticeType = {
   readonly content: NoticeRenderer;
   /**
    * What keeps a sent notice true:
-   * - A `NoticeEnd`, if it names a state or asks for something. It says "Resolved" once that has ended.
+   * - A `NoticeEnd`, if it names a state or asks for something. It says "No action needed" once that has ended.
    * - `own-words`, if it is redrawn as the approval changes, and then says itself how things ended.
    * - `never`, if it only reports what happened. It then has no sentence that can become untrue.
    */
@@ -54,7 +54,7 @@ export type NoticeType = {
 
 export const theRequester: AskedPeopleSelector = (approval) => [actingRequester(approval)];
 
-/** Undefined unless the notice can change to "Resolved". */
+/** Undefined unless the notice can change to "No action needed". */
 export const endCheckOf = (type: Pick<NoticeType, 'end'> | undefined, approval: Approval): EndCheck | undefined =>
   typeof type?.end === 'function' ? type.end(approval) : undefined;
 

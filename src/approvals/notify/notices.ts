@@ -52,7 +52,7 @@ import { howToLetIn, type NoticeOption } from './words/advice';
 
 /**
  * Lists every type of notice: its text (`content`), whom it `asks` to act, when it needn't be sent (`isObsolete`), and
- * when a sent one changes to "Resolved" (`end`). `turnNoticeRules` supplies the last three for a notice about a turn.
+ * when a sent one changes to "No action needed" (`end`). `turnNoticeRules` supplies the last three for a notice about a turn.
  * `notice-type.ts` describes all members, `planning/` decides when a notice is created, and `notice-message.ts`
  * builds its message.
  */

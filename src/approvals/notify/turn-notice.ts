@@ -13,7 +13,7 @@ type Notice = PlannedNotification & Partial<Pick<Notification, 'createdAt' | 'is
 
 /**
  * The rules of a notice that tells a person that it is their turn to do `task`. Once that turn is over, an unsent
- * notice is dropped (`isObsolete`), and a sent one changes to "Resolved" (`end`). Until then, its reader's list finds
+ * notice is dropped (`isObsolete`), and a sent one changes to "No action needed" (`end`). Until then, its reader's list finds
  * the turn through it (`isAwaited`).
  */
 export function turnNoticeRules(

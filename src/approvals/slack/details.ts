@@ -49,7 +49,7 @@ function stateOf(approval: Approval, at: Instant): string {
   const voidReason = voidReasonOf(approval, at);
   if (voidReason !== undefined) return VOID_LABEL[voidReason];
   if (approval.status === 'approved' && hasChangedSinceDecision(approval)) return changedSinceLabelOf(approval);
-  return approval.status === 'pending' ? 'Pending' : outcomeLabelOf(approval);
+  return approval.status === 'pending' ? 'Waiting for approval' : outcomeLabelOf(approval);
 }
 
 /** The people that the timeline names, in order of appearance. */

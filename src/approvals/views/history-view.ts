@@ -343,7 +343,7 @@ const EXTENDED_BECAUSE = {
 };
 
 function requesterRemindedText(approval: Approval, event: EventOf<'requester.reminded'>, step: string): TextWithPeople {
-  if (event.toRestart) return ['The approval still needed a restart when a reminder was due'];
+  if (event.toRestart) return ['Approval still had to be requested again when a reminder was due'];
   if (event.question !== undefined) return [`The customer hadn’t answered a question in ${step} after a working day`];
   return [person(actingRequester(approval)), ` was reminded of the changes for ${step}`];
 }

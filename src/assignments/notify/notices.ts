@@ -40,7 +40,7 @@ type NoticeType = {
   /** Whether an unsent notice is no longer needed. */
   readonly isObsolete: (assignment: Assignment, notice: PlannedNotification) => boolean;
   /**
-   * A notice that names a state, or asks for something, reads "Resolved" once that has ended: when it is obsolete, or
+   * A notice that names a state, or asks for something, reads "No action needed" once that has ended: when it is obsolete, or
    * else when this function says so. One that `never` ends only reports what happened. `with-refusals` also ends with
    * its space's refusals (`refused-assignees.ts`).
    */
@@ -49,7 +49,7 @@ type NoticeType = {
     | 'with-refusals'
     | 'never'
     | ((assignment: Assignment, notice: Notification) => boolean);
-  /** Replaces "There's nothing more to do" if the end doesn't prove that. */
+  /** Replaces "This notice no longer applies" if the end doesn't prove that. */
   readonly endedContent?: (assignment: Assignment) => WorkContent;
   /** Omitted if the notice is triggered by another notification instead of an event. */
   readonly content?: (assignment: Assignment, event: AssignmentEvent, reader: AccountId) => WorkContent;

@@ -110,7 +110,7 @@ function isInUse(row: Notification, indexedDueAt: Instant | undefined): boolean 
   if (row.asks && row.kind !== 'list') return true;
   // So is a webhook event that hasn't been sent yet.
   if (isInOutbox(row)) return true;
-  // A wrong mark is tried without end, so its warning has to stay until it can say "Resolved".
+  // A wrong mark is tried without end, so its warning has to stay until it can say "No action needed".
   if (row.failure?.mark !== undefined && isShownInSlack(row) && !row.isResolved) return true;
   // The sweep never finds a write that is stored as never due.
   if (indexedDueAt === NEVER) return false;

@@ -42,7 +42,7 @@ const STOPPED = 'A decision stopped counting, so Baton reopened the approval.';
 
 it.each<[Topic, string, string, Approval, Shown?]>([
   ['outcome', 'Approved', 'Approved by Ben.', made([userStep([BEN])], decision(BEN))],
-  ['outcome', 'Approved', 'Final as of', made(watching('tell'), decision(BEN), decision(CLEO))],
+  ['outcome', 'Approved', 'Can be undone until', made(watching('tell'), decision(BEN), decision(CLEO))],
   [
     'outcome',
     'Approved',

@@ -114,7 +114,7 @@ describe('the timeline of an approval', () => {
   });
 
   it.each([
-    ['pending', decision(BEN, 'approve'), 'Pending: '],
+    ['pending', decision(BEN, 'approve'), 'Waiting for approval: '],
     ['waiting for changes', decision(BEN, 'request-changes', 'Shorter'), 'Changes requested: '],
   ])('shows the state of an approval that is %s', (_state, made, headline) => {
     expect(shown(approvalAfter([userStep([BEN, CLEO], ALL)], made))).toContain(headline);

@@ -40,13 +40,17 @@ afterAll(() => void vi.useRealTimers());
 const WORDS = {
   'on-hold': { label: /^Approval on hold$/, badge: /^On hold$/, heading: /is on hold$/ },
   stuck: { label: /^Approval stuck$/, badge: /^Stuck$/, heading: /is stuck$/ },
-  outdated: { label: /^Approval outdated$/, badge: /^Outdated$/, heading: /^Changed since approval was requested$/ },
+  outdated: {
+    label: /^Approval outdated$/,
+    badge: /^Outdated$/,
+    heading: /^Outdated: changed since approval was requested$/,
+  },
   returned: { label: /^Changes requested$/, badge: /^Changes requested$/, heading: /^ada requested changes$/ },
   question: { label: /^Waiting for an answer$/, badge: /^Waiting for an answer$/, heading: /^Waiting for an answer/ },
   overdue: { label: /^Approval overdue$/, badge: /^Overdue$/, heading: /, was due/ },
   waiting: {
     label: /aiting for (approval|\d approvers?)$|^$/,
-    badge: /^(Pending$|Waiting(?! for an))/,
+    badge: /^Waiting(?! for an)/,
     heading: /^Waiting for (?!an)/,
   },
 };

@@ -316,7 +316,7 @@ describe('work under "not yet"', () => {
     expect(notYet).toEqual({ count: 1, oldestSince: expect.closeTo(at, -5), isCut: false });
     expect(desk.summary()).toContain('1 work item not ready for routing since');
     await desk.after(desk.story.labelItem(id, EVA, { remove: 'triage' }));
-    expect(desk.told('lea')).toEqual([expect.stringMatching(/^Resolved/)]);
+    expect(desk.told('lea')).toEqual([expect.stringMatching(/^No action needed/)]);
   });
 });
 

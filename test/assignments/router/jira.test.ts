@@ -97,7 +97,7 @@ describe('writing the assignee', () => {
     expect(JSON.stringify(desk.audit(id))).not.toContain('Ana');
 
     await desk.after(desk.jira.close(id, EVA));
-    expect(desk.told('lea')).toEqual([expect.stringMatching(/^Resolved/)]);
+    expect(desk.told('lea')).toEqual([expect.stringMatching(/^No action needed/)]);
   });
 
   it('tells the person who released a work item that Jira kept the assignee', async () => {
@@ -113,7 +113,7 @@ describe('writing the assignee', () => {
     ]);
 
     await desk.after(desk.jira.close(id, ANA));
-    expect(desk.story.messages('ada').map(({ text }) => text)).toEqual([expect.stringMatching(/^Resolved/)]);
+    expect(desk.story.messages('ada').map(({ text }) => text)).toEqual([expect.stringMatching(/^No action needed/)]);
   });
 
   it('tells the lead about a refusal with an unexpected status', async () => {
@@ -176,7 +176,7 @@ describe('writing the assignee', () => {
   });
 
   describe('in a space where Baton may not assign', () => {
-    const [OPEN, RESOLVED] = [expect.stringMatching(/^Access needed/), expect.stringMatching(/^Resolved/)];
+    const [OPEN, RESOLVED] = [expect.stringMatching(/^Access needed/), expect.stringMatching(/^No action needed/)];
 
     async function givenRefused(count: number) {
       const desk = await givenDesk();
@@ -184,7 +184,7 @@ describe('writing the assignee', () => {
       allow(false);
       const ids: string[] = [];
       while (ids.length < count) ids.push(await desk.held());
-      const notices = () => desk.told('lea').filter((text) => /^(Access needed|Resolved)/.test(text));
+      const notices = () => desk.told('lea').filter((text) => /^(Access needed|No action needed)/.test(text));
       return { desk, allow, first: ids[0] ?? '', ids, notices };
     }
 
@@ -239,7 +239,7 @@ describe('writing the assignee', () => {
       await desk.story.settle(event === 'is lost' ? 90 : 1);
 
       expect([desk.assignee(id), (await desk.view(id))?.problem]).toEqual(['ana', undefined]);
-      expect(desk.told('lea')).toEqual([expect.stringMatching(/^Resolved/)]);
+      expect(desk.told('lea')).toEqual([expect.stringMatching(/^No action needed/)]);
     });
 
     it('tries once in a status that denies it too, and not after other edits', async () => {
@@ -267,7 +267,7 @@ describe('writing the assignee', () => {
 
       await desk.after(desk.jira.start(second, BERT));
       await desk.story.settle(1);
-      expect(desk.told('lea')).toEqual([expect.stringMatching(/^Resolved/)]);
+      expect(desk.told('lea')).toEqual([expect.stringMatching(/^No action needed/)]);
     });
 
     it('names no cause if Jira doesn’t answer the question', async () => {

@@ -295,8 +295,8 @@ describe('no work is forgotten', () => {
     desk.jira.hideProject('SHOP', []);
     await desk.story.hours(25);
 
-    expect(desk.told('lea').filter((text) => /^(Routing stopped|Resolved)/.test(text))).toEqual([
-      expect.stringMatching(/^Resolved.*If Baton can’t open other work items in SHOP/s),
+    expect(desk.told('lea').filter((text) => /^(Routing stopped|No action needed)/.test(text))).toEqual([
+      expect.stringMatching(/^No action needed.*If Baton can’t open other work items in SHOP/s),
     ]);
   });
 });

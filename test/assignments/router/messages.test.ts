@@ -80,7 +80,7 @@ describe('a question to the lead', () => {
 
     await end(desk, id);
 
-    expect(desk.told('lea')).toEqual([expect.stringMatching(/^Resolved/)]);
+    expect(desk.told('lea')).toEqual([expect.stringMatching(/^No action needed/)]);
   });
 });
 

@@ -500,7 +500,7 @@ describe('the time to start after an edit', () => {
     await desk.lower(id);
     await desk.to('15:00');
 
-    expect([desk.told('ana').at(-1), desk.told('lea')]).toEqual([expect.stringContaining('Resolved'), []]);
+    expect([desk.told('ana').at(-1), desk.told('lea')]).toEqual([expect.stringContaining('No action needed'), []]);
   });
 
   it('counts working hours once the work is no longer for the person on call', async () => {

@@ -45,7 +45,7 @@ describe('the time to start', () => {
       await desk.story.hours(3);
 
       expect([reminders(desk), starts(desk, id)]).toEqual([[], [isInTime]]);
-      expect(desk.told('ana').filter((text) => text.startsWith('Resolved'))).toHaveLength(told.length);
+      expect(desk.told('ana').filter((text) => text.startsWith('No action needed'))).toHaveLength(told.length);
     },
   );
 

@@ -17,7 +17,7 @@ import {
 
 const [ADA, BEN, CLEO] = [PEOPLE.ada.accountId, PEOPLE.ben.accountId, PEOPLE.cleo.accountId];
 const NEEDED = [expect.stringMatching(/^Access needed.*\n.*couldn’t open this/s)];
-const RESOLVED = [expect.stringMatching(/^Resolved/)];
+const RESOLVED = [expect.stringMatching(/^No action needed/)];
 
 type Setup = { place?: typeof SHOP_1; more?: Record<string, unknown>; prepare?: (story: Story) => Promise<unknown> };
 

@@ -55,7 +55,7 @@ it('gives an approver his buttons once the requester has followed the advice', a
   await story.settle(10);
 
   expect(actionsOf(story.message('ben'))).toContain('approve');
-  expect(story.headlines('ada')).toEqual([`Resolved: ${TITLE}`]);
+  expect(story.headlines('ada')).toEqual([`No action needed: ${TITLE}`]);
 });
 
 it.each([

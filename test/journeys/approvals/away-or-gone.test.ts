@@ -86,7 +86,7 @@ describe('a person who is away', () => {
 
     await days(10);
     expect((await story.approval()).steps[0]?.approvers[0]?.away).toBeUndefined();
-    expect([reminders('ben'), told('ada', 'stopped sending').length, told('ada', 'Resolved').length]).toEqual([
+    expect([reminders('ben'), told('ada', 'stopped sending').length, told('ada', 'No action needed').length]).toEqual([
       5, 1, 1,
     ]);
     expect(told('ada', 'Not available')).toEqual([]);

@@ -34,7 +34,7 @@ const warningsTo = (who: PersonName) =>
   story
     .messages(who)
     .map(wordsOf)
-    .filter((text) => /copy|Resolved/i.test(text));
+    .filter((text) => /copy|No action needed/i.test(text));
 const inHealth = async () =>
   (await story.history('dead')).flatMap(({ subject, wrongMark }) => (wrongMark ? [`${subject}: ${wrongMark}`] : []));
 
@@ -154,7 +154,7 @@ describe('a copy that Baton may not edit', () => {
     await pass(1);
 
     expect([marksOf(id), await story.history('dead')]).toEqual([[], []]);
-    expect(warningsTo('cleo')).toEqual([expect.stringMatching(/^Resolved: Copy of Return policy/)]);
+    expect(warningsTo('cleo')).toEqual([expect.stringMatching(/^No action needed: Copy of Return policy/)]);
   });
 
   it('is no problem if it has inherited no mark', async () => {
@@ -172,7 +172,10 @@ describe('a copy that Baton may not edit', () => {
     await story.settle(2);
 
     expect(await story.history('dead')).toEqual([]);
-    expect(warningsTo('cleo')).toEqual([expect.stringMatching(/^Resolved/), expect.stringMatching(/^Resolved/)]);
+    expect(warningsTo('cleo')).toEqual([
+      expect.stringMatching(/^No action needed/),
+      expect.stringMatching(/^No action needed/),
+    ]);
 
     const path = `${story.sandbox.world.site.url}/wiki/api/v2/pages/${trashed}`;
     const body = JSON.stringify({
@@ -186,7 +189,10 @@ describe('a copy that Baton may not edit', () => {
     await story.settle(2);
 
     expect(await inHealth()).toHaveLength(1);
-    expect(warningsTo('cleo')).toEqual([expect.stringMatching(/^Resolved/), expect.stringMatching(/^Still marked/)]);
+    expect(warningsTo('cleo')).toEqual([
+      expect.stringMatching(/^No action needed/),
+      expect.stringMatching(/^Still marked/),
+    ]);
   });
 
   it('is reported to the contacts if its creator can’t open it, without its name to those who can’t open it', async () => {
@@ -253,5 +259,5 @@ it('corrects a clone as soon as its status allows edits', async () => {
   await story.settle(1);
 
   expect([jira.workItem(id)?.labels, await story.search('batonState = approved', ADA)]).toEqual([[], [SHOP_1.id]]);
-  expect([warningsTo('cleo'), await story.history('dead')]).toEqual([[expect.stringMatching(/^Resolved/)], []]);
+  expect([warningsTo('cleo'), await story.history('dead')]).toEqual([[expect.stringMatching(/^No action needed/)], []]);
 });

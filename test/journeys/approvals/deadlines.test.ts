@@ -40,7 +40,7 @@ it('escalates to a person whose decision closes the step', async () => {
 });
 
 it.each([
-  ['expire', 'expired', `Expired: ${SHOP_1_NAME}`],
+  ['expire', 'expired', `Expired undecided: ${SHOP_1_NAME}`],
   ['approve', 'approved', `Approved: ${SHOP_1_NAME}`],
   ['reject', 'rejected', `Rejected: ${SHOP_1_NAME}`],
 ])('applies the definition’s action "%s" at the deadline', async (onExpiry, state, headline) => {

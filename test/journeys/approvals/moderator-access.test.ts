@@ -141,7 +141,7 @@ it('reports a stuck vote instead once the moderator is deactivated', async () =>
   story.sandbox.jira.setActive(cleo.accountId, false);
   await story.hours(50);
 
-  expect(story.headlines('ada')).toEqual([expect.stringMatching(/^Resolved/), expect.stringMatching(/stuck/)]);
+  expect(story.headlines('ada')).toEqual([expect.stringMatching(/^No action needed/), expect.stringMatching(/stuck/)]);
 });
 
 it('passes the notice to the definition’s owner if the requester leaves after being told', async () => {
@@ -161,5 +161,5 @@ it('passes the notice to the definition’s owner if the requester leaves after 
 
   accepted(await story.act('ada', { type: 'close-vote', step: 0 }));
   await story.settle();
-  expect(story.headlines('ada')).toEqual([expect.stringMatching(/^Resolved/)]);
+  expect(story.headlines('ada')).toEqual([expect.stringMatching(/^No action needed/)]);
 });

@@ -55,7 +55,7 @@ it('resolves the notice of a renewal that couldn’t start once a new approval i
   await story.decide('ben', 'approve');
   await story.settle(20);
 
-  expect(story.headlines('ada')[1]).toMatch(/^Resolved/);
+  expect(story.headlines('ada')[1]).toMatch(/^No action needed/);
 });
 
 it('says nothing about the renewal and the lapse of a deleted work item', async () => {

@@ -59,7 +59,7 @@ it.each(SHUT_OUT)('reports an address that is shut out after its email, by %s', 
   if (cause === 'a security level') return;
 
   await asked.after(sandbox.jira.move(asked.id, 'HELP', ADA));
-  expect(notice()).toMatch(/^Resolved/);
+  expect(notice()).toMatch(/^No action needed/);
 });
 
 describe.each(['olga', 'uma', 'pat'] as const)('the outsider %s', (name) => {

@@ -214,7 +214,11 @@ describe('any other action that Jira refuses', () => {
     await setStatus('Done');
     await passDays(1);
 
-    expect([told('ada', 'Resolved').length, told('cleo', 'Resolved'), told('cleo', 'failed')]).toEqual([1, [], []]);
+    expect([told('ada', 'No action needed').length, told('cleo', 'No action needed'), told('cleo', 'failed')]).toEqual([
+      1,
+      [],
+      [],
+    ]);
   });
 
   it('adds nothing to the cost of an edit that concerns another field', async () => {

@@ -366,7 +366,7 @@ describe('the Slack user group', () => {
     expect([await members(), (await view()).userGroup]).toEqual([[PEOPLE.ben.slack], { handle: 'duty' }]);
   });
 
-  const notices = () => story.slackOf('lena').filter((text) => /^\W*(On-call group|Resolved)/.test(text));
+  const notices = () => story.slackOf('lena').filter((text) => /^\W*(On-call group|No action needed)/.test(text));
   function refuseWith(error: string): void {
     story.sandbox.faults.clear();
     story.sandbox.faults.add([{ at: 'slack:usergroups.users.update', kind: 'slack-error', error, times: 999 }]);
@@ -384,7 +384,7 @@ describe('the Slack user group', () => {
 
     story.sandbox.faults.clear();
     await story.hours(2);
-    expect([await members(), notices()]).toEqual([[PEOPLE.cleo.slack], [expect.stringContaining('Resolved')]]);
+    expect([await members(), notices()]).toEqual([[PEOPLE.cleo.slack], [expect.stringContaining('No action needed')]]);
 
     refuseWith('permission_denied');
     await story.hours(2);
@@ -393,7 +393,10 @@ describe('the Slack user group', () => {
     story.sandbox.faults.clear();
     await call('lena', 'schedule/set-user-group', { handle: 'duty' });
     await story.settle(1);
-    expect(notices()).toEqual([expect.stringContaining('Resolved'), expect.stringContaining('Resolved')]);
+    expect(notices()).toEqual([
+      expect.stringContaining('No action needed'),
+      expect.stringContaining('No action needed'),
+    ]);
   });
 
   it('is found and enabled again after it was disabled in Slack', async () => {

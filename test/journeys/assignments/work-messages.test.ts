@@ -339,7 +339,7 @@ describe('the holder', () => {
 
     await story.assignItem('SHOP-3', ADA, ADA);
     await story.settle(1);
-    expect(story.headlines('ben')[1]).toBe(`Resolved: ${ITEM}`);
+    expect(story.headlines('ben')[1]).toBe(`No action needed: ${ITEM}`);
   });
 });
 
@@ -428,7 +428,7 @@ describe('the lead', () => {
     story.sandbox.jira.deny('SHOP', 'ASSIGN_ISSUES', []);
     await story.hours(26);
 
-    expect(story.headlines('ada')[0]).toBe('Resolved: SHOP');
+    expect(story.headlines('ada')[0]).toBe('No action needed: SHOP');
   });
 
   it('gets daily summaries, weekly ones, both, or none, as each pool’s setting says', async () => {

@@ -54,7 +54,7 @@ it('catches up and resolves the notice once Baton may edit the page', async () =
   await story.hours(2);
 
   expect(story.sandbox.confluence.page(place.id)?.properties.baton_approval).toEqual({ state: 'pending' });
-  expect(told('cleo', 'Resolved')).toHaveLength(1);
+  expect(told('cleo', 'No action needed')).toHaveLength(1);
 });
 
 it.each([

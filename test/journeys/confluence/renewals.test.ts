@@ -372,7 +372,7 @@ describe('the lapses of one day', () => {
 
   it.each([
     [4, [lapsedList(3)]],
-    [2, ['Resolved', 'No longer valid']],
+    [2, ['No action needed', 'No longer valid']],
   ])('are resolved by a renewal that is approved late, among %i', async (count, headlines) => {
     await approved(count, {}, 1);
     await pass(RENEWAL_DAY);

@@ -125,7 +125,9 @@ it('lists hidden pages without their titles, and marks those that Baton can see 
   story.sandbox.confluence.restrict(first, undefined, BEN);
   await days(1);
 
-  expect(notices().map(wordsOf)).toEqual([expect.stringMatching(/can’t check 4 approvals.*Policy 1.*Resolved/s)]);
+  expect(notices().map(wordsOf)).toEqual([
+    expect.stringMatching(/can’t check 4 approvals.*Policy 1.*No action needed/s),
+  ]);
   expect(JSON.stringify(notices())).not.toContain('Policy 2');
 });
 

@@ -30,7 +30,7 @@ it.each(['tell', 'ask-again'])('refuses a decision on a stale inbox row under th
 
 it.each([
   ['tell', { ok: false, field: 'seen' }],
-  ['mark', { ok: false, error: expect.stringContaining('restart the approval') }],
+  ['mark', { ok: false, error: expect.stringContaining('request approval again') }],
   ['ignore', { ok: true }],
 ])('applies the policy "%s" to an edit whose event hasn’t arrived yet', async (policy, answer) => {
   const story = await started(policy);

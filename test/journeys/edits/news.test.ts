@@ -185,12 +185,12 @@ describe('the editor', () => {
     for (const archived of [true, false])
       await policy.asAdmin('definitions/archive', { id: policy.definitionId, archived }).then(() => policy.wait(1));
 
-    expect(policy.labels('dev')).toEqual(['Resolved', 'Approval outdated']);
+    expect(policy.labels('dev')).toEqual(['No action needed', 'Approval outdated']);
   });
 
   it.each([
-    ['archiving', 'queue:deliver:commands', [true], ['Resolved']],
-    ['restoring', 'task:read-subject', [true, false], ['Resolved', 'Approval outdated']],
+    ['archiving', 'queue:deliver:commands', [true], ['No action needed']],
+    ['restoring', 'task:read-subject', [true, false], ['No action needed', 'Approval outdated']],
   ])('is told once, although the task for %s the definition is lost', async (_, at, changes, labels) => {
     const policy = await openApproved();
     await policy.edit('dev', 950);
@@ -318,7 +318,7 @@ describe('an approved page that is hidden from Baton', () => {
       await policy.restrictTo();
       await policy.days(1);
       expect(await policy.byline()).toBe('Approval outdated');
-      expect(policy.labels('rita')).toEqual(['Approval outdated', 'Resolved', 'Approval outdated']);
+      expect(policy.labels('rita')).toEqual(['Approval outdated', 'No action needed', 'Approval outdated']);
     },
   );
 });

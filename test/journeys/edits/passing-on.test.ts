@@ -176,7 +176,7 @@ it('tells a person who is back of the turn that they missed, and releases the st
 
   expect([site.last('rita')?.label, site.labels('ada'), await site.tasks('ada')]).toEqual([
     'Approval outdated',
-    ['Resolved'],
+    ['No action needed'],
     [],
   ]);
 });

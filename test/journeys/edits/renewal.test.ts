@@ -205,7 +205,7 @@ describe('undoing the edit', () => {
     await policy.edit('dev', 150);
     await policy.days(3);
 
-    expect(policy.labels('cleo')).toEqual(['Resolved']);
+    expect(policy.labels('cleo')).toEqual(['No action needed']);
   });
 
   it('leaves the request open if someone has objected', async () => {

@@ -35,7 +35,7 @@ it('asks no one to repeat an expired request while its page is in the trash', as
   await policy.days(1);
   policy.sandbox.confluence.trash(PAGE.id, accountId('cleo'));
   await policy.wait(1);
-  expect(policy.last('rita')?.label).toBe('Resolved');
+  expect(policy.last('rita')?.label).toBe('No action needed');
 
   await policy.edit('cleo', 150);
 

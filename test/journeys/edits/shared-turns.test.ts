@@ -24,7 +24,7 @@ describe('a request for changes to several people’s edits', () => {
 
     for (const editor of ['eva', 'dev']) {
       expect(policy.labels(editor)).toEqual(['Sent for approval', 'Changes requested']);
-      expect(policy.messages(editor)[0]?.words).not.toContain('nothing more to do');
+      expect(policy.messages(editor)[0]?.words).not.toContain('no longer applies');
       expect(policy.last(editor)?.words).toMatch(/Too much.*can do this too/s);
       expect(await policy.inMyWork(editor, 'approvals/inbox')).toMatchObject([
         { task: { type: 'resubmit', remark: 'Too much.' } },
@@ -38,7 +38,7 @@ describe('a request for changes to several people’s edits', () => {
     await policy.act(editor, 'resubmit', { step: 0 });
     await policy.wait(1);
 
-    expect([policy.last('eva')?.label, policy.last('dev')?.label]).toEqual(['Resolved', 'Resolved']);
+    expect([policy.last('eva')?.label, policy.last('dev')?.label]).toEqual(['No action needed', 'No action needed']);
     expect([await policy.tasks('eva'), await policy.tasks('dev')]).toEqual([[], []]);
     expect(await policy.decide('ben')).toMatchObject({ state: 'approved', requester: accountId('dev') });
   });

@@ -37,7 +37,7 @@ it('takes its promise back if the page moves after the edit', async () => {
   await moveTo(policy, PUBLISHED);
 
   await expectAdvice(policy, NOT_OFFERED);
-  expect(policy.messages('dev')[0]?.words).toMatch(/^Resolved.*You’ll hear if there’s more to do/s);
+  expect(policy.messages('dev')[0]?.words).toMatch(/^No action needed.*You’ll hear if there’s more to do/s);
 });
 
 it('offers no Request again after a rejection outside the definition’s spaces', async () => {

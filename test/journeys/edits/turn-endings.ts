@@ -228,7 +228,7 @@ export const TURNS: Turn[] = [
   {
     task: 'replace-expired',
     who: 'rita',
-    label: 'Expired',
+    label: 'Expired undecided',
     options: { step: { deadline: { dueInMinutes: 60 } } },
     begin: [days(1)],
     endings: [presses('rita'), REQUESTED, DELETED],

@@ -75,7 +75,13 @@ export const TURN_ROWS = {
     isSilent: true,
     passesTo: 'ada',
   },
-  'replace-expired': { people: ['rita'], definition: 'expires', deeds: ['wait'], label: 'Expired', passesTo: 'ada' },
+  'replace-expired': {
+    people: ['rita'],
+    definition: 'expires',
+    deeds: ['wait'],
+    label: 'Expired undecided',
+    passesTo: 'ada',
+  },
   'replace-ending': {
     people: ['rita'],
     definition: 'ends',

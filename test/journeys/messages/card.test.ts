@@ -109,7 +109,7 @@ describe('a request about a page', () => {
     await story.editPage(place.id, cleo.accountId, { text: TEXT });
 
     expect(linesTo('ada').slice(0, 2)).toEqual([
-      'Resolved: Secret policy',
+      'No action needed: Secret policy',
       expect.stringContaining('select Request approval'),
     ]);
     expect((await story.approval('ada', place)).state).toBe('cancelled');
@@ -132,7 +132,9 @@ describe('a notice about a state', () => {
     accepted(await story.act('ada', action));
 
     for (const who of ['ada', 'ben'] as const)
-      expect(story.messages(who).map(wordsOf)[0]).toBe(`Resolved: ${SHOP_1_NAME}\nThere’s nothing more to do.\nGo`);
+      expect(story.messages(who).map(wordsOf)[0]).toBe(
+        `No action needed: ${SHOP_1_NAME}\nThis notice no longer applies.\nGo`,
+      );
   });
 
   it('stays resolved when the approval becomes outdated again', async () => {
@@ -142,7 +144,7 @@ describe('a notice about a state', () => {
     for (const summary of ['Second', 'First', 'Third']) await rename(summary);
     await story.settle();
 
-    expect(labels()).toEqual(['Resolved', 'Approval outdated']);
+    expect(labels()).toEqual(['No action needed', 'Approval outdated']);
   });
 
   it('is resolved when an outdated outcome is restarted', async () => {
@@ -165,7 +167,7 @@ describe('a notice about a state', () => {
     await story.start('Go');
 
     accepted(await story.decide('dev', 'approve'));
-    expect(labels()).toEqual(['Resolved']);
+    expect(labels()).toEqual(['No action needed']);
     accepted(await story.withdraw('dev'));
     expect(labels()).toEqual(['Request not delivered']);
   });
@@ -191,7 +193,7 @@ describe('a notice about a state', () => {
 
     expect(story.sandbox.jira.workItem('SHOP-1')?.status).toBe('Done');
     expect((await story.approval('ben')).failedActions).toBeUndefined();
-    expect([labels(), labels('ben')]).toEqual([['Resolved'], ['Approved', 'Resolved']]);
+    expect([labels(), labels('ben')]).toEqual([['No action needed'], ['Approved', 'No action needed']]);
   });
 });
 

@@ -322,7 +322,7 @@ describe('an action that Jira refuses', () => {
 
     await story.press('ada', 'retry-action');
     expect(status()).toBe('Done');
-    expect(story.headlines('ada')).toEqual(Array(2).fill(`Resolved: ${SHOP_1_NAME}`));
+    expect(story.headlines('ada')).toEqual(Array(2).fill(`No action needed: ${SHOP_1_NAME}`));
   });
 
   it('runs again, once, when an admin selects Try again in History', async () => {
@@ -374,7 +374,7 @@ describe('an action that Jira refuses', () => {
     }
     const [OPEN, ENDED] = [
       ['Action failed', true, true, true],
-      ['Resolved', false, false, false],
+      ['No action needed', false, false, false],
     ];
     const REQUESTS = {
       start: () => story.start('Go', { by: 'ben' }),

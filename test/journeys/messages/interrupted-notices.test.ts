@@ -35,6 +35,6 @@ describe('a notice after whose post the store fails', () => {
     accepted(await story.decide('ben', 'approve'));
     await story.settle(5);
 
-    expect(titles('ada')[0]).toBe('Resolved');
+    expect(titles('ada')[0]).toBe('No action needed');
   });
 });

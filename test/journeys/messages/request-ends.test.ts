@@ -86,7 +86,12 @@ const ENDS: readonly End[] = [
     says: ['you can’t open', `Ask <@${ada.slack}> for access`],
     offers: 'check-access',
   },
-  { name: 'expired', definition: 'Due', happen: (site) => site.hours(2), says: ['Expired', 'Nobody decided by'] },
+  {
+    name: 'expired',
+    definition: 'Due',
+    happen: (site) => site.hours(2),
+    says: ['Expired undecided', 'Nobody decided by'],
+  },
 ];
 const titleOf = ({ name }: End): string => `Order ${name}`;
 

@@ -54,7 +54,7 @@ describe.each([
     expect(await asked.click('approve', asked.message(1))).toContain('You approved');
     await story.hours(2);
 
-    expect(story.headlines('ben').join()).not.toMatch(/not delivered|Resolved/);
+    expect(story.headlines('ben').join()).not.toMatch(/not delivered|No action needed/);
     expect(JSON.stringify(story.messages('ada'))).not.toContain('daily summary');
     const { rows } = accepted(await story.admin('notifications/list', { status: 'dead' }));
     expect([...new Set(rows.map(({ isCopy }) => isCopy))]).toEqual(failedAreCopies);

@@ -51,7 +51,7 @@ describe('a rejection that doesn’t end the approval', () => {
     expect(team.last('rita')).toContain(`@Cleo Dale rejected: “${REASON}”\nThat didn’t end the approval.`);
     expect(team.last('rita')).not.toContain('Remind');
     await team.undo('cleo');
-    expect(team.messages('rita')).toEqual([expect.stringMatching(/^Resolved/)]);
+    expect(team.messages('rita')).toEqual([expect.stringMatching(/^No action needed/)]);
     expect(team.last('ben')).not.toContain('rejected');
   });
 

@@ -67,7 +67,7 @@ describe.each(Object.keys(ENDINGS))('the notice about an approval that %s', (end
       expect(wordsOf(story.messages('ada').find(({ ts }) => ts === notice?.ts))).toMatch(
         ending.endsWith('was approved')
           ? /^Sent for approval: SHOP-1.*hear if there’s more to do/s
-          : /^Resolved: SHOP-1.*nothing more/s,
+          : /^No action needed: SHOP-1.*no longer applies/s,
       );
     },
   );

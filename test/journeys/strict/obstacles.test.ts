@@ -69,7 +69,7 @@ const openNotices = (story: Story, reader: 'cleo' | 'ada'): readonly string[] =>
   story
     .messages(reader)
     .map(wordsOf)
-    .filter((words) => !/^(Approved|Rejected|Resolved|Approval outdated)/.test(words));
+    .filter((words) => !/^(Approved|Rejected|No action needed|Approval outdated)/.test(words));
 
 const failedRows = async (story: Story) =>
   (await story.history('dead')).filter(({ recipient }) => recipient === undefined);

@@ -56,7 +56,7 @@ function wasOnlyShownHidden(row: StoredRow, evidence: Evidence): boolean {
 
 /** If a fault has delayed a notice's email until its cause has ended, that email would be untrue. */
 const isResolved = (row: StoredRow, evidence: Evidence): boolean =>
-  textsOf(row, evidence).some((text) => /(Resolved|Sent for approval):/.test(text));
+  textsOf(row, evidence).some((text) => /(No action needed|Page restored|Sent for approval):/.test(text));
 
 /** The longest pause before a failed task runs again. */
 const RETRY_MS = 5 * 60_000;

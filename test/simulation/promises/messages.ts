@@ -69,7 +69,7 @@ export function isRedrawnCopy(seen: SeenMessage, evidence: Evidence, clickedAt: 
 const HEADLINES: Readonly<Record<string, string>> = {
   approved: 'Approved',
   rejected: 'Rejected',
-  expired: 'Expired',
+  expired: 'Expired undecided',
   cancelled: 'Cancelled',
   archived: 'Archived',
   deleted: 'Deleted',

@@ -54,7 +54,7 @@ export async function passRetention(
 /** The notice of an open turn stays, because My work finds the turn by it. `done.ts` judges whether it is open. */
 const isOpenTurn = ({ kind, asks }: StoredRow): boolean => kind === 'notice' && asks;
 
-/** A warning of a wrong mark stays while Baton can't change the subject, so that it can still say "Resolved". */
+/** A warning of a wrong mark stays while Baton can't change the subject, so that it can still say "No action needed". */
 function isOpenWarning(row: StoredRow, { approvals }: Records, { world, stage }: Day): boolean {
   const subject = approvals.find(({ key }) => key === row.approvalId)?.approval.subject;
   if (subject === undefined || !row.topic?.endsWith('wrong-mark') || postsOf(row) === 0) return false;

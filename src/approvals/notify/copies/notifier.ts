@@ -153,7 +153,7 @@ function noteOf(
     subject,
     because,
   });
-  if (row.isResolved) return titled(`Resolved: ${name}`, 'There’s nothing more to do.');
+  if (row.isResolved) return titled(`No action needed: ${name}`, 'This notice no longer applies.');
   return titled(
     `${isUnseen(row) ? 'May still be' : 'Still'} marked as approved: ${name}`,
     ...problemLinesOf(row, copy),

@@ -125,7 +125,7 @@ export function cannotCheck(source: MessageSource): ApprovalMessage {
   return { ...message, advice: [[HOW_TO_GIVE_ACCESS[kind]]] };
 }
 
-/** Replaces a notice about an edit once its turn has ended. Undefined if "Resolved" says it all. */
+/** Replaces a notice about an edit once its turn has ended. Undefined if "No action needed" says it all. */
 export function endedEditNotice(source: MessageSource): ApprovalMessage | undefined {
   const { approval, row } = source;
   const topic = ownTopicOf(row);

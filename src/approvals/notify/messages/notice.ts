@@ -153,7 +153,7 @@ export function outcome(source: MessageSource): ApprovalMessage {
   if (approval.finalAt <= approval.closedAt || voidReasonOf(approval) !== undefined) return message;
   const effects = expectedEffects(approval);
   const effectList = listPhrase([...new Set(effects.map(effectText))].map((text) => [text]));
-  const final = phrase`Final as of ${{ at: approval.finalAt }}`;
+  const final = phrase`Can be undone until ${{ at: approval.finalAt }}`;
   return {
     ...message,
     facts: [definitionFact(approval), effects.length === 0 ? final : phrase`${final}, when Baton ${effectList}`],

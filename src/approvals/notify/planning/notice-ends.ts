@@ -27,7 +27,7 @@ import { turnNoticeRules } from '../turn-notice';
 import { recentReminders } from './reminder-rounds';
 
 /**
- * A notice about a problem changes to "Resolved" once the problem has ended. `ENDS` has those checks for outcomes and
+ * A notice about a problem changes to "No action needed" once the problem has ended. `ENDS` has those checks for outcomes and
  * failures. Each takes the approval, and then the notice and `load`, which reads the approval's other notifications.
  */
 

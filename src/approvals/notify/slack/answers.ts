@@ -148,7 +148,7 @@ const DETAILED_TEXTS: Partial<Record<ClickRefusal, (click: ClickContext) => Sent
   'asked-anew': (click) => () => `${refusedText('asked-anew')}${changesFor(click)}`,
   outdated: (click) => (nameOf) => {
     const { requester, outdatedAt } = click.approval;
-    return `The content changed${outdatedAt === undefined ? '' : ` (${slackDate(outdatedAt)})`}, so nobody can decide now.${changesFor(click)} ${nameOf(requester)} can restart the approval.`;
+    return `The content changed${outdatedAt === undefined ? '' : ` (${slackDate(outdatedAt)})`}, so nobody can decide now.${changesFor(click)} ${nameOf(requester)} can request approval again.`;
   },
 };
 

@@ -49,7 +49,7 @@ const REFUSALS: Record<RefusalReason, Text> = {
   'step-returned': 'Changes were requested. You’ll be asked again once they’re submitted.',
   'step-expired': 'Too late: the deadline has passed.',
   'no-longer-asked': 'You’re no longer an approver here.',
-  outdated: 'The content changed, so nobody can decide now. The requester can restart the approval.',
+  outdated: 'The content changed, so nobody can decide now. The requester can request approval again.',
   'content-changed': `${STALE} ${READ_AGAIN}`,
   'kind-not-offered': 'Choose one of the decisions shown.',
   'comment-required': 'Enter a comment.',

@@ -15,7 +15,7 @@ import { DECIDED, noConsentText } from '../../core/words';
 export const OUTCOME_LABEL: Record<ApprovalOutcome, string> = {
   approved: 'Approved',
   rejected: 'Rejected',
-  expired: 'Expired',
+  expired: 'Expired undecided',
   cancelled: 'Cancelled',
 };
 

@@ -67,8 +67,8 @@ const ENTRIES = {
     name: 'Slack user group, resolved',
     reader: 'Lead',
     variables: ['group'],
-    label: 'Resolved',
-    body: 'Baton has updated {{group}}. There’s nothing more to do.',
+    label: 'No action needed',
+    body: 'Baton has updated {{group}}.',
     only: 'slack',
     example: OPEN,
   },
@@ -172,7 +172,7 @@ export const onCallCatalog = defineCatalog('on-call', VARIABLES, ENTRIES, {
     'swap-accepted': { 'swap-declined': 'Declined instead', 'swap-ended': 'No longer applies' },
   },
   endStates: {
-    'user-group': { 'user-group-resolved': 'Resolved' },
+    'user-group': { 'user-group-resolved': 'No action needed' },
     'swap-request': {
       'swap-request-accepted': 'After accepting',
       'swap-request-ended': 'Ended',

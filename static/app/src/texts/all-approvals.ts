@@ -67,7 +67,7 @@ export const allApprovalsTexts = {
   stepName: (index: number, name: string) => (isUnnamedStep(name) ? name : `Step ${index + 1}: ${name}`),
   tasks: {
     'close-vote': 'Moderator, to close the vote',
-    restart: 'Requester, to restart',
+    restart: 'Requester, to request again',
     resubmit: 'Requester, to submit again',
     'cancel-needless': 'Requester, to cancel',
     answer: 'To answer a question',
@@ -90,7 +90,7 @@ export const allApprovalsTexts = {
     overruled: 'Overruled',
     lapsed: 'No longer valid',
     rejected: 'Rejected',
-    expired: 'Expired',
+    expired: 'Expired undecided',
     cancelled: 'Cancelled',
   },
   overdueSince: (date: string) => `Overdue since ${date}`,

@@ -5,10 +5,10 @@ import { plural } from './plural';
 export const approvalTexts = {
   trialOver: 'The test is over. See its result under Get started.',
   states: {
-    pending: 'Pending',
+    pending: 'Waiting for approval',
     approved: 'Approved',
     rejected: 'Rejected',
-    expired: 'Expired',
+    expired: 'Expired undecided',
     cancelled: 'Cancelled',
     returned: 'Changes requested',
     outdated: 'Outdated',
@@ -151,7 +151,7 @@ export const stepTexts = {
     returned: 'Changes requested',
     approved: 'Approved',
     rejected: 'Rejected',
-    expired: 'Expired',
+    expired: 'Expired undecided',
     skipped: 'No longer needed',
     'left-out': 'Skipped: its condition isn’t met',
   },

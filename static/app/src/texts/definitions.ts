@@ -335,7 +335,7 @@ export const definitionTexts = {
     policies: {
       ignore: 'Do nothing',
       tell: 'Notify approvers',
-      mark: 'Mark as outdated until someone restarts it',
+      mark: 'Mark as outdated until someone requests approval again',
       'ask-again': 'Ask for approval again',
     },
     defaultParts: { summary: 'Summary', description: 'Description', title: 'Page title', body: 'Page body' },

@@ -21,22 +21,23 @@ export const headingTexts = {
   onHold: 'This approval is on hold',
   stuck: 'This approval is stuck',
   unreadable: (isPage: boolean) => `Baton can’t check this ${isPage ? 'page' : 'work item'}`,
-  changedSinceRequest: 'Changed since approval was requested',
+  changedSinceRequest: 'Outdated: changed since approval was requested',
   returned: (names: string) => `${names} requested changes`,
   rejected: (names: string) => `${names} rejected it`,
-  expired: 'Expired before it was decided',
+  expired: 'Expired undecided',
 
   approved: (version?: number) => (version === undefined ? 'Approved' : `Version ${version} is approved`),
   wasApproved: (version?: number) => (version === undefined ? 'Approved earlier' : `Version ${version} was approved`),
   provisional: (when: string) => `Approved, final ${when}`,
-  outdated: (version?: number) => `Changed since ${versionOrIt(version)} was approved`,
+  outdated: (version?: number) => `Outdated: changed since ${versionOrIt(version)} was approved`,
   edited: 'Approved, changed since',
   /** In place of those five, if votes alone passed the approval. */
   vote: {
     approved: (version?: number) => (version === undefined ? 'Vote closed' : `Vote closed on version ${version}`),
     wasApproved: (version?: number) => (version === undefined ? 'Earlier vote' : `Earlier vote on version ${version}`),
     provisional: (when: string) => `Vote closed, final ${when}`,
-    outdated: (version?: number) => `Changed since the vote${version === undefined ? '' : ` on version ${version}`}`,
+    outdated: (version?: number) =>
+      `Outdated: changed since the vote${version === undefined ? '' : ` on version ${version}`}`,
     notFinal: 'Vote closed, not final yet',
     edited: 'Vote closed, changed since',
   },
@@ -44,8 +45,8 @@ export const headingTexts = {
   byRuleEdited: 'Approved by rule, changed since',
   /** In a column that otherwise names the people who decided. */
   rule: 'Rule',
-  renews: (when: string) => `Changed, goes to the approvers ${when}`,
-  renewsSoon: 'Changed, goes to the approvers soon',
+  renews: (when: string) => `Outdated: the change goes to the approvers ${when}`,
+  renewsSoon: 'Outdated: the change goes to the approvers soon',
   lapsed: 'The approval is no longer valid',
 
   won: (option: string) => `“${option}” won`,

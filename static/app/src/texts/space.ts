@@ -34,7 +34,7 @@ export const spaceTexts = {
     'pending-outdated': 'Outdated',
     lapsed: 'No longer valid',
     rejected: 'Rejected',
-    expired: 'Expired',
+    expired: 'Expired undecided',
     stuck: 'Stuck',
     overdue: 'Overdue',
     waiting: 'Waiting for approval',

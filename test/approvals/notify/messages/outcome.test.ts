@@ -85,14 +85,19 @@ it.each<[string, string, Approval]>([
     late({ onExpiry: 'approve' }, pair, decision(ADA)),
   ],
   ['Rejected', `Rejected automatically: nobody decided by ${DUE}.`, late({ onExpiry: 'reject' })],
-  ['Expired', `Nobody decided by ${DUE}. You can request approval again.`, late({})],
-  ['Expired', `Only Ada decided by ${DUE}. You can request approval again.`, late({}, pair, decision(ADA))],
+  ['Expired undecided', `Nobody decided by ${DUE}. You can request approval again.`, late({})],
+  ['Expired undecided', `Only Ada decided by ${DUE}. You can request approval again.`, late({}, pair, decision(ADA))],
 ])('reports the outcome "%s" with the text: %s', async (label, body, approval) => {
   const { subject, text } = await inMail(approval, noticeTo('outcome'));
 
   expect([subject.split(':')[0], text.split('\n\n')[1]]).toEqual([label, body]);
   // A mention on a page has no heading, so its text has to name the outcome.
-  const named = { Approved: /approved/i, Rejected: /reject/i, Expired: /expired/, 'Vote closed': /won|wins|chose/ };
+  const named = {
+    Approved: /approved/i,
+    Rejected: /reject/i,
+    'Expired undecided': /expired/,
+    'Vote closed': /won|wins|chose/,
+  };
   expect(inMention(approval, noticeTo('outcome'))).toMatch(named[label]);
 });
 

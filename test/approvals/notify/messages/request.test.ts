@@ -201,7 +201,7 @@ describe('a message', () => {
     ],
     [
       'shows an expired approval',
-      'Expired',
+      'Expired undecided',
       made(both, staffing([BEN, CLEO], { clock: stepClock() }), later(4 * HOUR_MS, TICK)),
     ],
     ['shows a canceled approval', 'Cancelled', made(both, cancelBy(RITA))],

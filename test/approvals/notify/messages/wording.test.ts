@@ -75,7 +75,11 @@ it('says below an email’s quote that its author rejected', async () => {
 it.each([
   [0, 'The result is final.', 'The vote is closed.'],
   [5, 'Final at {time}.', 'The result is final at {time}.'],
-  [120, 'Final as of {date_short_pretty} at {time}.', 'The result is final as of {date_short_pretty} at {time}.'],
+  [
+    120,
+    'Can be undone until {date_short_pretty} at {time}.',
+    'The result is final as of {date_short_pretty} at {time}.',
+  ],
 ])('ends a vote with %i minutes to undo without calling it approved', (minutes, reply, answer) => {
   const approval = withUndo(minutes, poll, voteFor(BEN, 0));
   const done = doneText({ type: 'decide', kind: 'vote' }, { approval, step: 0, by: BEN });
