@@ -184,11 +184,7 @@ function shortfallOf(compared: PageComparison<ClosedApproval>, context: SignOffC
     const notes = [[...whoApproved, ' The approval was valid until ', { day: validUntil }, '.']];
     return { ...problem, headline: 'Approval no longer valid', notes };
   }
-  if (!isSameText(compared)) {
-    const difference = version === approvedVersion ? 'A file on this page has changed.' : notApproved(version, context);
-    const headline = staysValid(approval) ? changedSinceLabelOf(approval) : 'Approval outdated';
-    return { ...problem, headline, notes: [[`${difference} `, ...whoApproved]] };
-  }
+  if (!isSameText(compared)) return { ...problem, ...editedWordsOf(compared, context) };
   if (approval.outdatedAt !== undefined) {
     return {
       ...problem,
@@ -197,17 +193,39 @@ function shortfallOf(compared: PageComparison<ClosedApproval>, context: SignOffC
     };
   }
   if (hasEarlierDecisions(approval)) {
-    const notes = [['The page changed during the approval, so not everyone decided on this text.']];
     return {
       ...problem,
+      ...stillCounting(approval, ['The page changed during the approval, so not everyone decided on this text.']),
       headline: 'Changed during the approval',
       layout: 'table',
       links: linksTo(approval, versionWith(approval, approval.basis), version),
-      notes,
     };
   }
   return undefined;
 }
+
+/** For a page that no longer has the approved text. The definition may tolerate the edit. */
+function editedWordsOf(
+  { approval, version }: PageComparison<ClosedApproval>,
+  context: SignOffContext,
+): Pick<SignOff, 'headline' | 'notes' | 'validUntil'> {
+  const fileChange = version === closingVersionOf(approval) ? 'A file on this page has changed.' : undefined;
+  const noteAfter = (difference: string) => [`${fileChange ?? difference} `, ...approvedBy(approval, context)];
+  if (approval.outdatedAt !== undefined)
+    return { headline: 'Approval outdated', notes: [noteAfter(notApproved(version, context))] };
+  return {
+    headline: approval.settled ? changedSinceLabelOf(approval) : notFinalLabelOf(approval),
+    ...stillCounting(approval, noteAfter(`You’re reading version ${version}.`)),
+  };
+}
+
+/** Adds to a note about a change that the approval counts all the same. One that isn't final doesn't count yet. */
+const stillCounting = (approval: ClosedApproval, note: SignOffText): Pick<SignOff, 'notes' | 'validUntil'> =>
+  approval.settled
+    ? { notes: [[...note, ' The approval still counts.']], validUntil: approval.validUntil }
+    : { notes: [note] };
+
+const notFinalLabelOf = (approval: Approval): string => `${passedLabelOf(approval)}, not final yet`;
 
 function approvedVerdict({ approval, version }: PageComparison<ClosedApproval>, context: SignOffContext): Verdict {
   const { validUntil, settled, finalAt } = approval;
@@ -215,7 +233,7 @@ function approvedVerdict({ approval, version }: PageComparison<ClosedApproval>, 
   const notes = version === approvedVersion ? [] : [[`You’re reading version ${version}, which has the same text.`]];
   if (settled) return { tone: 'good', headline: finalHeadline(approval, version, context), validUntil, notes };
   // The sweep takes a few minutes to make it final.
-  if (context.at >= finalAt) return { tone: 'waiting', headline: `${passedLabelOf(approval)}, not final yet`, notes };
+  if (context.at >= finalAt) return { tone: 'waiting', headline: notFinalLabelOf(approval), notes };
   return {
     tone: 'waiting',
     headline: `${passedLabelOf(approval)}, final at ${clockTime(finalAt, context.timeZone)}`,
@@ -238,9 +256,6 @@ export function passedHeadline(approval: Approval, verb: 'is' | 'was', shownVers
 
 const outdatedCause = (approval: Approval, { hidesPeople }: SignOffContext): string =>
   (hidesPeople ? undefined : missingText(approval)) ?? 'the page has changed';
-
-/** Whether the approval still counts elsewhere, because its definition tolerates this edit. */
-const staysValid = ({ outdatedAt }: Approval): boolean => outdatedAt === undefined;
 
 const notApproved = (version: number, { hasOthers }: SignOffContext): string =>
   `You’re reading version ${version}, which ${hasOthers ? 'this request doesn’t approve' : 'isn’t approved'}.`;

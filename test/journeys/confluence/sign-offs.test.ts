@@ -14,6 +14,7 @@ const place = RETURN_POLICY;
 const TEXT = 'Customers may return goods within thirty days.';
 const LOST_EDIT = { at: 'event:avi:confluence:updated:page', kind: 'lost' } as const;
 const NOT_VERSION_2 = 'You’re reading version 2, which isn’t approved. Ben approved version 1 on DAY.';
+const STILL_COUNTS = 'You’re reading version 2. Ben approved version 1 on DAY. The approval still counts.';
 
 const edit = (story: Story, text = 'Sixty days.', minor = false) =>
   story.editPage(place.id, ada.accountId, { text, minor });
@@ -101,9 +102,18 @@ describe('the macro', () => {
     story.sandbox.faults.add([LOST_EDIT]);
     await edit(story, 'Sixty days.', true);
 
-    expect(await linesFor(story)).toEqual([`${headline} | ${NOT_VERSION_2}`]);
+    expect(await linesFor(story)).toEqual([`${headline} | ${state === 'approved' ? STILL_COUNTS : NOT_VERSION_2}`]);
     await story.sandbox.drain();
     expect(await pagesWith(story, `batonPageState = ${state}`)).toEqual([place.id]);
+  });
+
+  it('doesn’t say that an edited approval counts while it can still be undone', async () => {
+    const story = await approved({ changes: { onChange: 'ignore' }, undoMinutes: 5 });
+    await edit(story);
+
+    expect(await linesFor(story)).toEqual([
+      'Approved, not final yet | You’re reading version 2. Ben approved version 1 on DAY.',
+    ]);
   });
 
   it('detects an edit on a page that Baton itself can’t open', async () => {
@@ -176,6 +186,7 @@ describe('the macro', () => {
     expect((await openMacro(story, 'dev')).signOffs).toMatchObject([
       {
         headline: 'Changed during the approval',
+        notes: [[expect.any(String), ' The approval still counts.']],
         rows: [{ decision: 'Approved (version 1)' }, { decision: 'Approved' }],
       },
     ]);
