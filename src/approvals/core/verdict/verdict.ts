@@ -1,5 +1,5 @@
 import type { ApprovalId, DefinitionId, Instant } from '../../../base/shared/brand';
-import { currentContent, isDeleted, isSameContent, isTrial } from '../approval';
+import { currentContent, isDeleted, isRenewal, isSameContent, isTrial } from '../approval';
 import { rejectsFilesOf } from '../content/attachments';
 import { isDirect } from '../direct';
 import type { Approval, ClosedApproval, Step } from '../model';
@@ -8,9 +8,9 @@ import { newestFirst } from './order';
 
 /**
  * Combines a series' approvals into one verdict, and is the only code that decides which of them counts. The newest one
- * decides, skipping cancelled ones, but an approved one stays in force while its renewal is under way. A rejection by
- * people "overrules" every older approval, and any newer one that someone had already begun to approve. Several
- * can be open at once, and only consent that is given after a rejection may outweigh it.
+ * decides, skipping cancelled ones, but an approved one keeps deciding while its renewal is open, or if that ends
+ * unanswered. A rejection by people "overrules" every older approval, and any newer one that someone had already begun
+ * to approve. Several can be open at once, and only consent that is given after a rejection may outweigh it.
  *
  * Throughout, `onSubject` is all approvals of one subject, and a "direct request" is one without a saved definition.
  */
@@ -28,7 +28,12 @@ export type Verdict = {
 };
 
 /** An approval, with the state that it gives its series. */
-export type DecidingApproval = { readonly approval: Approval; readonly state: Exclude<VerdictState, 'not-started'> };
+export type DecidingApproval = {
+  readonly approval: Approval;
+  readonly state: Exclude<VerdictState, 'not-started'>;
+  /** The renewal or restart of `approval` that is open, or not final yet. Only beside `approved` and `lapsed`. */
+  readonly renewal?: Approval;
+};
 
 /**
  * Pass this as the time to ignore the clock, so that only a lapse that the sweep has recorded counts. Stored copies of
@@ -67,11 +72,12 @@ export function decidingApprovalIn(series: readonly Approval[], at: Instant): De
   if (newest === undefined) return undefined;
   const byNewest = decidingApprovalFor(newest, series, at);
   const isUnfinished = byNewest.state === 'pending' || byNewest.state === 'provisional';
-  const renewsPrevious = previous !== undefined && previous.id === newest.follows;
-  if (!isUnfinished || !renewsPrevious) return byNewest;
+  if (!isUnfinished || previous === undefined) return byNewest;
+  if (!continues(newest, previous, unansweredRenewalsIn(series))) return byNewest;
 
   const byPrevious = decidingApprovalFor(previous, series, at);
-  return byPrevious.state === 'approved' ? byPrevious : byNewest;
+  const staysLapsed = byPrevious.state === 'lapsed' && byNewest.state === 'pending';
+  return byPrevious.state === 'approved' || staysLapsed ? { ...byPrevious, renewal: newest } : byNewest;
 }
 
 /**
@@ -118,7 +124,8 @@ const isFinal = (approval: Approval): boolean => approval.status !== 'pending' &
 /** The approvals that aren't skipped, newest first. If all are skipped, returns only the newest. */
 function countedApprovalsIn(series: readonly Approval[]): readonly Approval[] {
   const sorted = series.toSorted(newestFirst);
-  const counting = sorted.filter((approval) => !isSkipped(approval, series));
+  const unanswered = unansweredRenewalsIn(series);
+  const counting = sorted.filter((approval) => !isSkipped(approval, series) && !unanswered.has(approval.id));
   return counting.length > 0 ? counting : sorted.slice(0, 1);
 }
 
@@ -129,6 +136,41 @@ function isSkipped(approval: Approval, series: readonly Approval[]): boolean {
   // A restart cancels the old approval before starting the new one. No earlier approval may hold in between.
   return series.some(({ follows }) => follows === approval.id);
 }
+
+type UnansweredRenewals = ReadonlyMap<ApprovalId, Approval>;
+
+/**
+ * The renewals that ended unanswered, by their IDs, each with the approval that it was to renew. They don't count, so
+ * that approval holds until its own date.
+ */
+export function unansweredRenewalsIn(series: readonly Approval[]): UnansweredRenewals {
+  const unanswered = new Map<ApprovalId, Approval>();
+  let previous: Approval | undefined;
+  for (const approval of series.toSorted(newestFirst).reverse()) {
+    if (isSkipped(approval, series)) continue;
+    if (previous && hasEndedUnanswered(approval) && renewsValidity(approval, previous, unanswered))
+      unanswered.set(approval.id, previous);
+    else previous = approval;
+  }
+  return unanswered;
+}
+
+/** Whether a deadline ended the approval, and no one had objected. */
+function hasEndedUnanswered(approval: Approval): boolean {
+  const isRejectedByDeadline = approval.status === 'rejected' && !isRejectedByPeople(approval);
+  return (approval.status === 'expired' || isRejectedByDeadline) && !approval.steps.some(hasObjection);
+}
+
+/** Whether the approval asks for a new term of `earlier`, rather than about an edit. */
+function renewsValidity(approval: Approval, earlier: Approval, unanswered: UnansweredRenewals): boolean {
+  const hasValidity = earlier.status === 'approved' && earlier.validUntil !== undefined;
+  const isAboutEdit = approval.afterEdit !== undefined && !isRenewal(approval);
+  return hasValidity && !isAboutEdit && continues(approval, earlier, unanswered);
+}
+
+/** Whether the approval renews or restarts `earlier`, or repeats a renewal of it that ended unanswered. */
+const continues = ({ follows }: Approval, earlier: Approval, unanswered: UnansweredRenewals): boolean =>
+  follows !== undefined && (follows === earlier.id || unanswered.get(follows)?.id === earlier.id);
 
 /** An objection can't be cancelled away, so such an approval counts both in its series and beside other series. */
 export const isCancelledAfterObjection = ({ status, steps }: Approval): boolean =>
@@ -246,7 +288,16 @@ export function approvalsToKeep(onSubject: readonly Approval[]): readonly Approv
   });
   const couldHold = onSubject.filter((approval) => isOpen(approval) || approval.status === 'approved');
   const rejections = [...lastFinalOutcomes, ...couldHold].flatMap((approval) => overrulerOf(approval, onSubject) ?? []);
-  return [...new Set([...onSubject.filter((approval) => !isFinal(approval)), ...lastFinalOutcomes, ...rejections])];
+  // A request that repeats an unanswered renewal names only that, and not the approval that is still in force.
+  const unanswered = groupBySeries(onSubject).flatMap((series) => {
+    const renewals = unansweredRenewalsIn(series);
+    return series.filter(({ id }) => {
+      const renewed = renewals.get(id);
+      return renewed !== undefined && lastFinalOutcomes.includes(renewed) && holdsIn(series, renewed, AS_RECORDED);
+    });
+  });
+  const unfinished = onSubject.filter((approval) => !isFinal(approval));
+  return [...new Set([...unfinished, ...lastFinalOutcomes, ...rejections, ...unanswered])];
 }
 
 /** The open approvals of a subject that can still pass, newest first. */
@@ -266,25 +317,44 @@ export const isSeriesAbandoned = (series: readonly Approval[]): boolean =>
   series.every((approval) => approval.status === 'cancelled' && !isCancelledAfterObjection(approval));
 
 /**
- * One state for all series of a subject: an open approval, or else the newest verdict, but never "approved" while a
- * definition's series doesn't hold. Abandoned series and those of `archived` definitions count only if no other exists.
+ * The one state that a subject shows, which is what the workflow rule would answer for its definitions: a pending series
+ * comes first, then the newest verdict, but never "approved" while another series doesn't hold.
  */
 export function overallVerdictOf(
   onSubject: readonly Approval[],
   at: Instant,
   archived: readonly DefinitionId[] = [],
 ): DecidingApproval | undefined {
-  const [open] = openAmong(onSubject);
-  if (open !== undefined) return { approval: open, state: 'pending' };
-
-  const all = decidingApprovalsPerSeries(onSubject, at);
-  const notAbandoned = all.filter(({ approval }) => !isSeriesAbandoned(seriesOf(onSubject, approval)));
-  const active = notAbandoned.filter(({ approval }) => !archived.includes(approval.definition.id));
-  const [newest, ...others] = [active, notAbandoned, all].find((candidates) => candidates.length > 0) ?? [];
+  const shown = shownVerdictsOf(onSubject, at, archived);
+  const [newest, ...others] = shown;
+  const pending = shown.find(({ state }) => state === 'pending');
+  if (pending !== undefined) return pending;
   if (newest?.state !== 'approved' && newest?.state !== 'provisional') return newest;
+
   const contradicting = others.filter((other) => contradicts(other, newest.approval));
   // A provisional approval will hold by itself, so a series that needs someone's attention is shown first.
-  return contradicting.find(({ state }) => state !== 'provisional') ?? contradicting[0] ?? newest;
+  const contradiction = contradicting.find(({ state }) => state !== 'provisional') ?? contradicting[0];
+  if (contradiction !== undefined || newest.state === 'provisional') return contradiction ?? newest;
+  const isDirectRequest = isDirect(newest.approval.definition);
+  return isDirectRequest ? newest : (shown.find(({ renewal }) => renewal !== undefined) ?? newest);
+}
+
+/**
+ * The verdicts that make up a subject's state, newest first: those of its definitions, or else its direct requests.
+ * Abandoned series count only if no other exists, and so do those of `archived` definitions, unless they are pending.
+ */
+export function shownVerdictsOf(
+  onSubject: readonly Approval[],
+  at: Instant,
+  archived: readonly DefinitionId[] = [],
+): readonly DecidingApproval[] {
+  const all = decidingApprovalsPerSeries(onSubject, at);
+  const notAbandoned = all.filter(({ approval }) => !isSeriesAbandoned(seriesOf(onSubject, approval)));
+  const active = notAbandoned.filter(
+    ({ approval, state }) => state === 'pending' || !archived.includes(approval.definition.id),
+  );
+  const byDefinition = active.filter(({ approval }) => !isDirect(approval.definition));
+  return [byDefinition, active, notAbandoned].find((candidates) => candidates.length > 0) ?? all;
 }
 
 /**
@@ -294,8 +364,8 @@ export function overallVerdictOf(
 function contradicts({ approval: other, state }: DecidingApproval, approved: Approval): boolean {
   if (!isDirect(other.definition)) return state !== 'approved';
   // `isSameContent` leaves out a work item's files. `rejectsFilesOf` is false if Ben rejected one quote.pdf, and Cleo
-  // approved its replacement. A direct request, whose requester picks the approvers, never outweighs a definition.
+  // approved its replacement.
   const isSame = isSameContent(currentContent(other), currentContent(approved));
   const isOpposed = state === 'rejected' || isCancelledAfterObjection(other);
-  return isDirect(approved.definition) && isOpposed && isSame && rejectsFilesOf(other, approved);
+  return isOpposed && isSame && rejectsFilesOf(other, approved);
 }

@@ -174,7 +174,73 @@ describe('the verdict', () => {
     const [valid, end] = [run(1, { 2: YES }, FOR_A_DAY), START + 2 * MINUTE_MS + DAY_MS];
 
     expect([end - 1, end].map((at) => verdictOf([valid], at).state)).toEqual(['approved', 'lapsed']);
-    expect(verdictOf([valid, following(1, run(5))], end).state).toBe('pending');
+    expect(verdictOf([valid, following(1, run(5))], end).state).toBe('lapsed');
+  });
+});
+
+describe('a renewal', () => {
+  const VALID = run(1, { 2: YES }, FOR_A_DAY);
+  const END = START + 2 * MINUTE_MS + DAY_MS;
+  const expired = (approval: Approval) => ({ ...approval, status: 'expired', cancelled: undefined }) as Approval;
+  const UNANSWERED = following(1, expired(run(3, { 4: CANCEL })));
+  const rejectedByDeadline = withSteps(byDeadline(run(3, { 4: NO })), { approvers: [{ id: ADA }] });
+
+  function shown(onSubject: readonly Approval[], at: number): string {
+    const { state, approval, renewal } = overallVerdictOf(onSubject, at) ?? {};
+    return `${state} by ${approval?.id}${renewal ? `, renewal ${renewal.id}` : ''}`;
+  }
+
+  it.each<[string, readonly Approval[], string, string]>([
+    ['is open', [following(1, run(3))], 'approved by 1, renewal 3', 'lapsed by 1, renewal 3'],
+    ['can be undone', [following(1, run(3, { 4: YES }, UNDOABLE))], 'approved by 1, renewal 3', 'provisional by 3'],
+    ['is approved', [following(1, run(3, { 4: YES }))], 'approved by 3', 'approved by 3'],
+    ['is rejected', [following(1, run(3, { 4: NO }))], 'rejected by 3', 'rejected by 3'],
+    ['expires unanswered', [UNANSWERED], 'approved by 1', 'lapsed by 1'],
+    ['is rejected by its deadline', [following(1, rejectedByDeadline)], 'approved by 1', 'lapsed by 1'],
+    ['expires after an objection', [following(1, expired(objected(3, CANCEL)))], 'expired by 3', 'expired by 3'],
+    ['is requested again', [UNANSWERED, following(3, run(5))], 'approved by 1, renewal 5', 'lapsed by 1, renewal 5'],
+    ['expires twice', [UNANSWERED, following(3, expired(run(5, { 6: CANCEL })))], 'approved by 1', 'lapsed by 1'],
+    ['expires, and a new request starts', [UNANSWERED, run(5)], 'pending by 5', 'pending by 5'],
+    ['is a new request that expires', [{ ...UNANSWERED, follows: undefined }], 'expired by 3', 'expired by 3'],
+    ['is about an edit, and expires', [{ ...UNANSWERED, afterEdit: 'renewal' }], 'expired by 3', 'expired by 3'],
+    ['skips another approval, and expires', [run(2, { 3: YES }), UNANSWERED], 'expired by 3', 'expired by 3'],
+  ])('that %s gives one state before the validity ends, and one after', (_what, later, before, after) => {
+    const onSubject = [VALID, ...later];
+
+    expect([END - 1, END].map((at) => shown(onSubject, at))).toEqual([before, after]);
+    expect(shown(approvalsToKeep(onSubject), END - 1)).toBe(before);
+  });
+
+  it('that expires ends an approval without a validity', () => {
+    expect(shown([APPROVED, UNANSWERED], NOW)).toBe('expired by 3');
+  });
+
+  it('that expires doesn’t hide an edit', () => {
+    expect(shown([outdated(VALID), UNANSWERED], NOW)).toBe('outdated by 1');
+  });
+
+  it('shows beside another definition’s approval, unless that doesn’t hold', () => {
+    const renewing = [VALID, following(1, run(3))];
+
+    expect(shown([...renewing, of('def-other', run(5, { 6: YES }))], NOW)).toBe('approved by 1, renewal 3');
+    expect(shown([...renewing, of('def-other', run(0, { 1: NO }))], NOW)).toBe('rejected by 0');
+  });
+});
+
+describe.each<[string, Approval]>([
+  ['open', run(5)],
+  ['approved', run(5, { 6: YES })],
+  ['rejected', run(5, { 6: NO })],
+])('a direct request that is %s', (_what, request) => {
+  const direct = of(DIRECT, request);
+
+  it.each([APPROVED, run(1), run(1, { 2: NO }), outdated(APPROVED)])('changes no definition’s state (%#)', (other) => {
+    expect(overallVerdictOf([other, direct], NOW)).toEqual(overallVerdictOf([other], NOW));
+  });
+
+  it('shows if the definition is archived, or its request was only cancelled', () => {
+    expect(overallVerdictOf([APPROVED, direct], NOW, [APPROVED.definition.id])?.approval).toBe(direct);
+    expect(overallVerdictOf([run(7, { 8: CANCEL }), direct], NOW)?.approval).toBe(direct);
   });
 });
 
