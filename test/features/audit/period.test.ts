@@ -55,7 +55,7 @@ async function given(events: readonly number[], messages: readonly number[]) {
 it('merges events and messages in time order, each once, however many share an instant', async () => {
   const times = fc.array(fc.integer({ min: 0, max: 9 }), { maxLength: 20, size: 'max' });
   await fc.assert(
-    fc.property(times, times, async (...lists) => {
+    fc.property(fc.tuple(times, times), async (lists) => {
       const [events = [], messages = []] = lists.map((list) => list.flatMap((at) => Array<number>(45).fill(at)));
       const deps = await given(events, messages);
       const found = [];

@@ -74,7 +74,9 @@ function carriedFacts({ issue: { key, fields } }: Payload): SubjectFacts {
  * Reads the values of labels and of the translated fields: type, status, priority, and resolution. Jira logs other
  * fields as display text, which conditions can't be tested on.
  */
-function valuesOf({ field, fieldId, from, to, fromString, toString: toText }: Entry): Edit {
+function valuesOf(logged: Entry): Edit {
+  const { field, fieldId, from, to, fromString } = logged;
+  const toText = Object.hasOwn(logged, 'toString') ? logged.toString : undefined;
   const changed = fieldId || field;
   if (changed === 'labels' && fromString !== undefined && toText !== undefined) {
     const before = labelsIn(fromString);
