@@ -13,6 +13,7 @@ import { factsReadAtStart, firstStartsSince, withEachStart } from '../core/conte
 import type { Definition } from '../core/definition';
 import type { Approval } from '../core/model';
 import type { Definitions } from '../definition/definitions';
+import { LIVE_STATES } from '../notify/subject/state-property';
 import type { ApprovalQueries } from '../store/store';
 import { mayBeDue } from './automatic-start';
 import type { EventBacklog } from './event-backlog';
@@ -33,7 +34,7 @@ const MARK_PREFIX = 'events:searched';
 const CLAUSES_PER_SEARCH = 50;
 const PAGE = 100;
 
-const WITH_APPROVAL = [() => 'batonStates in (pending, approved)'];
+const WITH_APPROVAL = [() => `batonStates in (${LIVE_STATES.join(', ')})`];
 
 /**
  * Finds the changes to work items whose events were lost, and adds them to the backlog. Each result costs a REST point,

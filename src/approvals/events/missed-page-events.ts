@@ -20,7 +20,7 @@ import type { Definitions } from '../definition/definitions';
 import { AUTOMATIC_LIST } from '../definition/scope-lists';
 import type { Copies } from '../notify/copies/copies';
 import { notePagesInUse, PAGES_IN_USE } from '../notify/subject/page-properties';
-import { toSearchProperty } from '../notify/subject/state-property';
+import { LIVE_STATES, SEARCH_STATES, toSearchProperty } from '../notify/subject/state-property';
 import type { SubjectEntry } from '../store/subject-index';
 import { mayBeDue } from './automatic-start';
 import type { EventBacklog } from './event-backlog';
@@ -59,8 +59,6 @@ const ROUND_MS = DAY_MS - HOUR_MS / 2;
 const LIMIT = 50;
 const MAX_CONCURRENT = 4;
 
-const LIVE_STATES = ['approved', 'pending'];
-const ALL_STATES = [...LIVE_STATES, 'outdated', 'lapsed', 'rejected', 'expired', 'cancelled'];
 const inState = (states: readonly string[]): Jql =>
   join(
     'OR',
@@ -73,7 +71,7 @@ const since = (field: 'created' | 'lastmodified', at: Instant, { ago }: SearchWi
 /** Includes all states, because a page whose state is "rejected" can still be approved under another definition. */
 const EDITED: Clause = {
   key: `${MARK_PREFIX}:edited`,
-  forms: [(window) => join('AND', [inState(ALL_STATES), since('lastmodified', window.from, window)])],
+  forms: [(window) => join('AND', [inState(SEARCH_STATES), since('lastmodified', window.from, window)])],
 };
 
 /** Confluence doesn't record when a page was labeled or moved, or when it became visible, so these have no window. */
@@ -86,7 +84,7 @@ const COPIED: Clause = {
   forms: [
     (window) =>
       join('AND', [
-        inState(ALL_STATES),
+        inState(SEARCH_STATES),
         join('OR', [since('created', window.from, window), since('lastmodified', window.from, window)]),
       ]),
   ],

@@ -33,6 +33,19 @@ export const listing = optionalLazy(() =>
     earlier: z.optional(
       z.object({ id: approvalRef, validUntil: optionalInstant, hasEnded: optionalTrue, version: optionalNumber }),
     ),
+    /** The renewal or restart that is open, or not final yet, while the verdict still comes from this approval. */
+    renewal: z.optional(approvalRef),
+    /**
+     * Set on such a renewal, and on one that ended unanswered: the approval that it leaves the verdict to. `state` is
+     * that verdict, or `replaced` once it comes from another approval.
+     */
+    renews: z.optional(
+      z.object({
+        id: approvalRef,
+        validUntil: optionalInstant,
+        state: z.enum(['approved', 'outdated', 'lapsed', 'replaced']),
+      }),
+    ),
     /** Set if this approval is valid for a limited time, and a newer one is approved and final. */
     isRenewed: optionalTrue,
     /** Set if a newer approval, other than a renewal, was started after this one expired or lapsed. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ClosedApproval } from '../../../src/approvals/core/model';
 import { approvalView } from '../../../src/approvals/notify/hidden';
-import { toLozenge, toStateProperty } from '../../../src/approvals/notify/subject/state-property';
+import { toLozenge, toSearchProperty, toStateProperty } from '../../../src/approvals/notify/subject/state-property';
 import { RITA } from '../../support/builders';
 import { closedDirect, pendingDirect } from '../../support/direct-requests';
 import { closedApproval } from '../../support/running-approvals';
@@ -22,14 +22,21 @@ it.each([
   ['an approved restart', [closedDirect(1, REJECTED), closedDirect(2, { line: 'apr-direct-1' })], 'Approved'],
   ['an approval after an outdated one', [closedDirect(1, { outdatedAt: 1 }), closedDirect(2)], 'Approved'],
   ['an approval after a definition’s rejection', [closedApproval(REJECTED), closedDirect(2)], 'Rejected'],
-  ['a rejection after a definition’s approval', [closedApproval(), closedDirect(2, REJECTED)], 'Rejected'],
+  ['a rejection after a definition’s approval', [closedApproval(), closedDirect(2, REJECTED)], 'Approved'],
+  ['an open one after a definition’s approval', [closedApproval(), pendingDirect(2)], 'Approved'],
 ])('labels the lozenge for direct requests: %s', (_, approvals, label) => {
   expect(toLozenge(approvals)?.label).toBe(label);
 });
 
+it('lets searches find an approved direct request as accepted, and never as approved', () => {
+  expect(toStateProperty([closedDirect(1)])).toMatchObject({ state: 'accepted', states: ['accepted'] });
+  expect(toSearchProperty([closedDirect(1)])).toEqual({ state: 'accepted' });
+  expect(toLozenge([closedDirect(1)])?.type).toBe('success');
+});
+
 it('lists the states of direct requests, but never lists one as an approved definition', () => {
   expect(toStateProperty([closedDirect(1), pendingDirect(2)])).toMatchObject({
-    states: ['pending', 'approved'],
+    states: ['pending', 'accepted'],
     definitions: ['Direct request'],
     approved: [],
   });

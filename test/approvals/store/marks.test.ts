@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DIRECT } from '../../../src/approvals/core/direct';
 import type { Approval } from '../../../src/approvals/core/model';
+import { needsNewApproval } from '../../../src/approvals/core/verdict/follow-up';
 import { rankedStageOf, stageOf } from '../../../src/approvals/core/verdict/listing';
 import { hasStaleListings } from '../../../src/approvals/core/verdict/series';
 import { createListQueries } from '../../../src/approvals/store/list-queries';
@@ -37,6 +38,35 @@ describe('marking a subject’s approvals', () => {
     await marksOn().update(PAGE);
 
     expect(approvals.map((_, n) => rowOf(n).stage)).toEqual(stages);
+  });
+
+  const valid = { ...APPROVED, validity: 'renewing', validUntil: 1 } as Approval;
+  const lapsed = { ...valid, validity: 'lapsed' } as Approval;
+  const EXPIRED = { ...CANCELLED, status: 'expired', cancelled: undefined } as Approval;
+
+  // Each entry has the approval's stage, and after a slash the stage of its row on the space's page.
+  it.each<[string, readonly Approval[], string, string | undefined]>([
+    ['is open', [valid, PENDING], 'approved waiting/approved', 'approved'],
+    ['is open after the lapse', [lapsed, PENDING], 'lapsed waiting/lapsed', 'lapsed'],
+    ['is open after an edit', [{ ...valid, outdatedAt: 1 }, PENDING], 'replaced waiting/waiting', undefined],
+    ['is approved', [valid, APPROVED], 'replaced approved/approved', undefined],
+    ['is rejected', [valid, REJECTED], 'replaced rejected/rejected', undefined],
+    ['is unanswered', [valid, EXPIRED], 'approved/approved expired', 'approved'],
+    ['is unanswered at the lapse', [lapsed, EXPIRED], 'lapsed/lapsed expired', 'lapsed'],
+    ['is unanswered before an edit', [{ ...valid, outdatedAt: 1 }, EXPIRED], 'outdated/outdated expired', 'outdated'],
+    ['is repeated', [valid, EXPIRED, PENDING], 'approved expired waiting/approved', 'approved'],
+    ['is unanswered twice', [valid, EXPIRED, EXPIRED], 'approved/approved expired expired', 'approved'],
+  ])('lists a series by its verdict if its renewal %s', async (_what, approvals, stages, renewedState) => {
+    const { save, marksOn } = givenLists();
+    const series = approvals.map((each, n) => ({ ...numbered(n, each), follows: n > 0 ? idOf(n - 1) : undefined }));
+    for (const each of series) await save(each);
+
+    const marked = await marksOn().update(PAGE);
+
+    expect(marked.map((each) => [stageOf(each), rankedStageOf(each) ?? []].flat().join('/')).join(' ')).toBe(stages);
+    expect(marked.at(-1)?.listing?.renews?.state).toBe(renewedState);
+    expect(marked.slice(1, -1).filter(needsNewApproval)).toEqual([]);
+    expect([hasStaleListings(series), hasStaleListings(marked)]).toEqual([true, false]);
   });
 
   const about = (like: Approval, text: string, version: number): Approval => ({

@@ -54,8 +54,8 @@ export function needsNewApproval(approval: Approval): boolean {
 }
 
 /**
- * Whether the approval that this open one follows is still in force. `listing.ends` names the newest live approval that
+ * Whether the approval that this open one renews is still in force. `listing.ends` names the newest live approval that
  * a rejection would end. Restarting this one ends it too, because the restart no longer follows it directly.
  */
 export const keepsEarlier = ({ follows, listing }: Approval): boolean =>
-  follows !== undefined && listing?.ends?.id === follows;
+  listing?.ends !== undefined && listing.ends.id === (listing.renews?.id ?? follows);

@@ -96,7 +96,7 @@ export function stageOf(approval: Approval): ListStage {
   if (approval.status === 'pending') return openStageOf(approval);
   if (approval.shelved !== undefined) return 'archived';
   if (approval.status !== 'approved') return approval.status;
-  if (approval.listing?.replacedBy !== undefined) return 'replaced';
+  if (approval.listing?.replacedBy !== undefined && approval.listing.renewal === undefined) return 'replaced';
   if (approval.validity === 'lapsed') return 'lapsed';
   return approval.outdatedAt === undefined ? 'approved' : 'outdated';
 }
@@ -134,10 +134,16 @@ export type RankedStage = keyof typeof RANKS;
 
 const isRanked = (stage: ListStage): stage is RankedStage => Object.hasOwn(RANKS, stage);
 
-/** The approval's stage on its space's page. Only the newest approval in a series has a row there. */
+/**
+ * The approval's stage on its space's page, where a series has one row. An open renewal has that row, but in the stage
+ * of the approval that it renews. If it ends unanswered, it gives the row back.
+ */
 export function rankedStageOf(approval: Approval): RankedStage | undefined {
   const stage = stageOf(approval);
-  return isRanked(stage) && approval.listing?.replacedBy === undefined ? stage : undefined;
+  const { replacedBy, renews } = approval.listing ?? {};
+  if (!isRanked(stage) || replacedBy !== undefined) return undefined;
+  if (renews === undefined || approval.status === 'approved') return stage;
+  return approval.status === 'pending' && renews.state !== 'replaced' ? renews.state : undefined;
 }
 
 /** Times in milliseconds are padded to this length, so that they sort as text. Negative ones wouldn't. */

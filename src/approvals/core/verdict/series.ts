@@ -8,7 +8,17 @@ import { earlierApprovalsKey, voidBaselinesOf } from './earlier-approvals';
 import { earlierRejectionOf } from './earlier-rejections';
 import { newestFirst } from './order';
 import { askedFromOutsideIn } from './outside-readers';
-import { AS_RECORDED, endedByRejecting, holdsIn, overrulerOf, seriesOf, successorsOf, verdictOf } from './verdict';
+import {
+  AS_RECORDED,
+  decidingApprovalIn,
+  endedByRejecting,
+  holdsIn,
+  overrulerOf,
+  seriesOf,
+  successorsOf,
+  unansweredRenewalsIn,
+  verdictOf,
+} from './verdict';
 
 /**
  * Each approval stores a `listing`: notes about the other approvals of its subject, such as which one has replaced it.
@@ -46,6 +56,7 @@ export function listingsInSeries(
     return {
       replacedBy,
       setAside: setAsideReasonOf(approval, sorted),
+      ...renewalNotesOf(approval, seriesOf(sorted, approval)),
       ends,
       voidBaselines: voidBaselinesOf(approval, sorted),
       rejected,
@@ -68,6 +79,20 @@ function earlierNote(approval: Approval, earlier: ClosedApproval, onSubject: rea
   if (approval.status !== 'pending' || validUntil === undefined) return { id, validUntil };
   const { holds } = verdictOf(seriesOf(onSubject, approval), AS_RECORDED);
   return { id, validUntil, hasEnded: !holds || undefined, version: closingContent(earlier).version };
+}
+
+/** Links a renewal that hasn't changed the verdict with the approval that it renews. */
+function renewalNotesOf(approval: Approval, series: readonly Approval[]): Pick<Listing, 'renewal' | 'renews'> {
+  const deciding = decidingApprovalIn(series, AS_RECORDED);
+  const renewal = deciding?.approval.id === approval.id ? deciding.renewal?.id : undefined;
+  const renewed =
+    deciding?.renewal?.id === approval.id ? deciding.approval : unansweredRenewalsIn(series).get(approval.id);
+  if (renewed?.status !== 'approved') return { renewal, renews: undefined };
+
+  const { id, validUntil } = renewed;
+  const verdict = deciding?.approval.id === id ? deciding.state : undefined;
+  const state = verdict === 'approved' || verdict === 'outdated' || verdict === 'lapsed' ? verdict : 'replaced';
+  return { renewal, renews: { id, validUntil, state } };
 }
 
 const isRenewed = (approval: Approval, onSubject: readonly Approval[]): boolean =>
@@ -150,6 +175,8 @@ function listingKey(listing: Listing = {}): string {
     earlier?.hasEnded,
     isRenewed,
     setAside,
+    listing.renewal,
+    listing.renews?.state,
     ends?.id,
     ends?.count,
     earlierApprovalsKey(listing),

@@ -189,7 +189,12 @@ export function successorsOf(approval: Approval, onSubject: readonly Approval[])
   const overrulesNewest = newest !== undefined && overrulerOf(newest, series)?.id === approval.id;
   if (overrulesNewest) return [];
   const overruler = overrulerOf(approval, series);
-  return counted.filter((other) => other.id !== approval.id && (isNewerThan(other, approval) || other === overruler));
+  // An unanswered renewal replaces no approval that counts, but it does replace the attempts before it.
+  const unanswered = unansweredRenewalsIn(series);
+  const attempts = unanswered.has(approval.id) ? series.filter(({ id }) => unanswered.has(id)) : [];
+  return [...counted, ...attempts]
+    .filter((other) => other.id !== approval.id && (isNewerThan(other, approval) || other === overruler))
+    .sort(newestFirst);
 }
 
 const isNewerThan = (approval: Approval, other: Approval): boolean => newestFirst(approval, other) < 0;

@@ -22,8 +22,24 @@ import { HOLD_UP_LABELS } from '../words/wait-state';
  * so they show a lapse only once it is recorded.
  */
 
-/** The states in JQL and CQL. 'provisional' (approved, but not final yet) counts as 'pending' there. */
-type State = Exclude<DecidingApproval['state'], 'provisional'>;
+/**
+ * The states in JQL and CQL. 'provisional' (approved, but not final yet) counts as 'pending' there. An approved direct
+ * request is 'accepted', so that it never passes for a definition's approval.
+ */
+export const SEARCH_STATES = [
+  'approved',
+  'accepted',
+  'pending',
+  'outdated',
+  'lapsed',
+  'rejected',
+  'expired',
+  'cancelled',
+] as const;
+type State = (typeof SEARCH_STATES)[number];
+
+/** The states in which an edit matters. */
+export const LIVE_STATES: readonly (State | 'none')[] = ['approved', 'accepted', 'pending'];
 
 /** The archived definitions. Their series don't prevent a subject from showing as approved. */
 type ArchivedDefinitionIds = readonly DefinitionId[];
@@ -56,7 +72,7 @@ const LIMIT_BYTES = 32_768;
 /** Leaves room for the member that `environment.ts` adds. */
 const MAX_BYTES = LIMIT_BYTES - 64;
 
-const LABELS: Record<Exclude<State, 'approved'>, string> = {
+const LABELS: Record<Exclude<State, 'approved' | 'accepted'>, string> = {
   pending: HOLD_UP_LABELS.waiting,
   rejected: 'Rejected',
   expired: 'Approval expired',
@@ -104,6 +120,7 @@ function warningOf(verdict: DecidingApproval): string | undefined {
 /** A pending approval counts as outdated if no one can decide on it. */
 function searchStateOf({ state, approval }: DecidingApproval): State {
   if (state === 'pending' && approval.outdatedAt !== undefined) return 'outdated';
+  if (state === 'approved' && isDirect(approval.definition)) return 'accepted';
   return state === 'provisional' ? 'pending' : state;
 }
 
@@ -111,6 +128,7 @@ function searchStateOf({ state, approval }: DecidingApproval): State {
 const LOZENGE_TYPES: Partial<Record<State, string>> = {
   pending: 'inprogress',
   approved: 'success',
+  accepted: 'success',
   rejected: 'removed',
   outdated: 'moved',
 };

@@ -148,14 +148,21 @@ export const overstatesApproval = (shown: Properties, wanted: Properties): boole
 export function withoutWrongClaims(shown: unknown, wanted: unknown): unknown {
   if (claimsIn(shown).every((claim) => claimsIn(wanted).includes(claim))) return undefined;
   const [before, after] = [asRecord(shown), asRecord(wanted)];
-  const base = after.state === 'approved' && before.state !== 'approved' ? before : after;
+  const addsClaim = stateClaimsOf(after.state).some((claim) => !stateClaimsOf(before.state).includes(claim));
+  const base = addsClaim ? before : after;
   if (!Array.isArray(after.approved)) return base;
   return { ...base, approved: after.approved.filter((name) => claimsIn(shown).includes(`by ${name}`)) };
 }
 
-/** What the property says is approved, in a form that can be compared: `['overall', 'by Launch check']`. */
+/** What the property says is approved, in a form that can be compared: `['accepted', 'approved', 'by Launch check']`. */
 function claimsIn(property: unknown): readonly string[] {
   const { state, approved } = asRecord(property);
   const definitions = Array.isArray(approved) ? approved.map((name) => `by ${name}`) : [];
-  return state === 'approved' ? ['overall', ...definitions] : definitions;
+  return [...stateClaimsOf(state), ...definitions];
+}
+
+/** A definition's approval says all that an accepted direct request does, and more. */
+function stateClaimsOf(state: unknown): readonly string[] {
+  if (state === 'approved') return ['accepted', 'approved'];
+  return state === 'accepted' ? ['accepted'] : [];
 }

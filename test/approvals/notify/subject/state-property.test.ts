@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Approval } from '../../../../src/approvals/core/model';
-import { toLozenge, toStateProperty, toSubjectProperty } from '../../../../src/approvals/notify/subject/state-property';
+import { toStateFieldValue } from '../../../../src/approvals/notify/subject/state-field-value';
+import {
+  toLozenge,
+  toSearchProperty,
+  toStateProperty,
+  toSubjectProperty,
+} from '../../../../src/approvals/notify/subject/state-property';
 import { type PersonId, toAccountId, toApprovalId, toDefinitionId } from '../../../../src/base/shared/brand';
 import { ADA, BEN, CLEO, EVE, RITA, step, userStep } from '../../../support/builders';
 import { START } from '../../../support/fake-ports';
@@ -80,6 +86,26 @@ describe('toStateProperty', () => {
     expect(toStateProperty([approval])).toMatchObject({ state, states: [state] });
   });
 });
+
+it.each([
+  ['open', 'renewing', open(BEN), 'approved', ['pending', 'approved'], 'Approved'],
+  ['open', 'lapsed', open(BEN), 'lapsed', ['pending', 'lapsed'], 'No longer valid'],
+  ['unanswered', 'renewing', closedApproval({ status: 'expired', steps: [] }), 'approved', ['approved'], 'Approved'],
+  ['unanswered', 'lapsed', closedApproval({ status: 'expired', steps: [] }), 'lapsed', ['lapsed'], 'No longer valid'],
+] as const)(
+  'lets searches look past the %s renewal of a %s approval',
+  (_what, validity, like, state, states, field) => {
+    const earlier = as(closedApproval({ validity, validUntil: START + 1 }), 'Policy');
+    const approvals = [earlier, { ...as(like, 'Policy', 1), follows: earlier.id }];
+
+    expect(toStateProperty(approvals)).toMatchObject({
+      state,
+      states,
+      openApprovers: like.status === 'pending' ? [BEN] : [],
+    });
+    expect([toSearchProperty(approvals).state, toStateFieldValue(approvals)]).toEqual([state, field]);
+  },
+);
 
 describe('the list of approved definitions', () => {
   it.each([

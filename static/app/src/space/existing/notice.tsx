@@ -94,7 +94,7 @@ function pollInterval(answer: Answer<ExistingProgress | null> | undefined): numb
 /** Undefined if the search fails. After a run it is repeated for a while, because the search lags. */
 function useCountWithoutApproval(spaceKey: string, run: ExistingProgress | null | undefined): number | undefined {
   const { state, total } = run ?? {};
-  const cql = `type = page AND space = ${JSON.stringify(spaceKey)} AND NOT batonPageState in (pending, approved, rejected)`;
+  const cql = `type = page AND space = ${JSON.stringify(spaceKey)} AND NOT batonPageState in (pending, approved, accepted, rejected)`;
   const { data, errorUpdateCount } = useQuery({
     queryKey: ['existing/count', spaceKey, state, total],
     queryFn: () => readConfluence(`/wiki/rest/api/search?limit=0&cql=${encodeURIComponent(cql)}`),
