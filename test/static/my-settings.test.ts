@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import {
+  absenceRefusalAt,
   emptyDraft,
   lastDayOf,
   missingInputErrors,
@@ -14,6 +15,18 @@ describe('a delegation', () => {
   const now = new Date(2026, 10, 25, 15, 30);
   const midnight = (month: number, day: number) => new Date(2026, month - 1, day).getTime();
   const draft = { ...emptyDraft(now), to: [{ accountId: 'ben', name: 'Ben' }] };
+
+  it('names the absence that it overlaps', () => {
+    const overlaps = { from: midnight(11, 25), until: midnight(11, 28) };
+    const answer = {
+      ok: false,
+      error: '',
+      faults: [{ field: 'until', problem: 'must not overlap', overlaps }],
+    } as const;
+
+    expect(absenceRefusalAt(answer, 'until')).toMatch(/^This overlaps another absence \(.*Nov 25.* through .*Nov 27/);
+    expect(absenceRefusalAt(answer, 'from')).toBeUndefined();
+  });
 
   it.each([
     ['today', '2026-11-25'],

@@ -24,7 +24,7 @@ export type Answer<T> =
       ok: false;
       error: string;
       field?: string;
-      faults?: readonly Fault[];
+      faults?: readonly InputIssue[];
       failed?: true;
       pausedUntil?: number;
       newerVersion?: number;

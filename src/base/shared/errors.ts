@@ -1,4 +1,9 @@
-export type InputIssue = { readonly field: string; readonly problem: string };
+export type InputIssue = {
+  readonly field: string;
+  readonly problem: string;
+  /** The period of a saved entry that is in the way. A form names it in its reader's time zone. */
+  readonly overlaps?: { readonly from: number; readonly until: number };
+};
 
 const toMessage = (what: string, issues: readonly InputIssue[]) =>
   `${what}: ${issues.map(({ field, problem }) => `${field} ${problem}`).join('; ')}`;

@@ -3,7 +3,7 @@ import { HOUR_MS } from '../../base/shared/durations';
 import { describeError, PermanentError } from '../../base/shared/errors';
 import { inChunks } from '../../base/shared/parallel';
 import type { BlockKitContent, SlackClient } from '../../clients/slack/client';
-import { awayForm, delegateForm } from '../../messaging/bridge/home/delegation';
+import { awayForm, delegateForm } from '../../messaging/bridge/home/away-form';
 import { digestForm } from '../../messaging/bridge/home/digest';
 import { quietHoursForm } from '../../messaging/bridge/home/forms';
 import { renderHome } from '../../messaging/bridge/home/render';

@@ -4,6 +4,8 @@
 export const MORE = 'more';
 /** Used both in messages and in App Home. */
 export const DELEGATE = 'delegate';
+/** The value of `DELEGATE` in App Home that edits the current absence. Any other value adds one. */
+export const CHANGE = 'change';
 export const END_DELEGATION = 'end-delegation';
 /**
  * The value of `END_DELEGATION` that ends the current absence, which can span several rules. Any other value is a

@@ -73,7 +73,7 @@ const helpFor = (command: string): string =>
     `\`${command} request SHOP-12\` asks for approval of a work item. A link to a work item or page works too.`,
     `\`${command} away until friday\` or \`until 16 oct\` marks you as away. Name your first day back.`,
     `\`${command} away for 1 hour\`, \`tomorrow\`, \`until 14:00\`, and \`from monday until friday\` work too.`,
-    `\`${command} back\` makes you available again. \`${command} away cancel\` cancels a planned absence.`,
+    `\`${command} back\` makes you available again. \`${command} away cancel\` cancels your next absence, or the one on a day that you add.`,
     `\`${command} link\` links your Slack user to your Atlassian account.`,
     `\`${command} help\` shows this.`,
     `${APP_NAME}’s Home tab has your settings and everything waiting for you.`,
@@ -163,8 +163,11 @@ export function createCommands(deps: Deps): SlackRoute {
     sender: SlackOrigin,
     connection: Connection,
   ): Promise<string> {
-    if (subcommand === 'away')
-      return args === 'cancel' ? away.cancelPlanned(sender) : away.setAway(sender, args, connection);
+    if (subcommand === 'away') {
+      const [word, ...start] = args.split(' ');
+      if (word === 'cancel') return away.cancelPlanned(sender, start.join(' '), connection);
+      return away.setAway(sender, args, connection);
+    }
     const when = args.replace(/^(until|till|on|at) /, '');
     if (['', 'now', 'today'].includes(when)) return away.setBack(sender);
     // `back on friday` and `back in 1 hour` announce an absence instead of ending one.

@@ -136,7 +136,7 @@ export function createForms(deps: Deps) {
 
   async function tryToFillNow(form: LoadingForm, connection: Connection): Promise<boolean> {
     try {
-      const content = await buildContent(form, { isSlackWaiting: true });
+      const content = await buildContent(form, connection, { isSlackWaiting: true });
       await show(form, content, connection);
       return content !== undefined;
     } catch (error) {
@@ -147,7 +147,7 @@ export function createForms(deps: Deps) {
   }
 
   const fill = async (form: LoadingForm, connection: Connection): Promise<void> =>
-    show(form, await buildContent(form, { isSlackWaiting: false }), connection);
+    show(form, await buildContent(form, connection, { isSlackWaiting: false }), connection);
 
   async function show(form: LoadingForm, content: ModalView | undefined, connection: Connection): Promise<void> {
     if (content === undefined) return;
@@ -192,6 +192,7 @@ export function createForms(deps: Deps) {
   /** Returns undefined if the content can't be built while Slack waits. */
   async function buildContent(
     { sender, form, token, message, responseUrl, block, said, isFinal }: LoadingForm,
+    connection: Connection,
     { isSlackWaiting }: { isSlackWaiting: boolean },
   ): Promise<ModalView | undefined> {
     const title = titleOf(form, token);
@@ -200,7 +201,7 @@ export function createForms(deps: Deps) {
       return { ...withOnwardButtons(textView(title, said), onward), callback_id: form };
     }
     try {
-      if (isOwnForm(form)) return await ownForms.load(sender, form);
+      if (isOwnForm(form)) return await ownForms.load(sender, form, connection);
       const action = form.replace(AT_HOME, '');
       const request = {
         ...engineForm(form, token),

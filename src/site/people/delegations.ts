@@ -19,9 +19,11 @@ import {
   appliesToPool,
   isActiveAbsence,
   isPlanned,
-  plannedAbsence,
+  rulesToCancel,
   rulesToKeep,
   withAbsence,
+  withCurrentAbsenceMerged,
+  withLatestEnd,
 } from './core/absence';
 import {
   applyEdit,
@@ -104,24 +106,23 @@ export function createDelegations(deps: Pick<Ports, 'store' | 'ids' | 'clock' | 
     );
   }
 
+  /** With `isWholeAbsence`, the edit is of `currentAbsence`, and replaces all the rules that this stands for. */
   function save(
     person: PersonId,
     edit: DelegationEdit,
     by: AccountId,
+    { isWholeAbsence = false } = {},
   ): Promise<Result<DelegationRule, DelegationRefusal>> {
     const at = clock.now();
     const id = edit.id ?? (edit.requestId === undefined ? ids.next('dlg') : `dlg-${edit.requestId}`);
-    return updateRules({ person, by, isByAdmin: by !== person }, at, ({ rules }) => {
-      const replaced = rules.find((rule) => rule.id === id && rule.until > at);
-      if (edit.id !== undefined && replaced === undefined) return err({ type: 'gone' });
-
-      const terms = applyEdit(edit, replaced);
-      if (!terms.ok) return err({ type: 'faults', faults: terms.error });
-      const checked = checkDelegation({ ...terms.value, id, person }, { existing: rules, at });
-      if (!checked.ok) return err({ type: 'faults', faults: checked.error });
-      const changedRule = { id, person, ...terms.value, createdAt: at, createdBy: by };
-      return ok({ nextRules: [...rules.filter((rule) => rule.id !== id), changedRule], changedRule });
-    });
+    return updateRules({ person, by, isByAdmin: by !== person }, at, ({ rules }) =>
+      withEdit(isWholeAbsence ? withCurrentAbsenceMerged(rules, at) : rules, edit, {
+        id,
+        person,
+        createdAt: at,
+        createdBy: by,
+      }),
+    );
   }
 
   /** Ends the rule now and returns it as it was before the change. */
@@ -161,16 +162,15 @@ export function createDelegations(deps: Pick<Ports, 'store' | 'ids' | 'clock' | 
   ): Promise<Result<DelegationRule, DelegationRefusal>> =>
     endRules({ person, by }, (rule, at) => isActiveAbsence(rule, at) && mayEnd(rule), by);
 
-  /** Removes the next absence that hasn't begun, with its delegation. */
-  function cancelPlanned(person: AccountId): Promise<Result<DelegationRule, DelegationRefusal>> {
+  /** Removes the planned absence that begins at `from`, or else the next one. Returns its rules as one. */
+  function cancelPlanned(person: AccountId, from?: Instant): Promise<Result<DelegationRule, DelegationRefusal>> {
     const at = clock.now();
     return updateRules({ person, by: person }, at, ({ rules }) => {
-      // One absence can consist of several rules that overlap or touch.
-      const absenceEnd = plannedAbsence(rules, at)?.until ?? at;
-      const canceled = rules.filter((rule) => isPlanned(rule, at) && rule.until <= absenceEnd);
-      const [changedRule] = canceled;
+      const canceled = rulesToCancel(rules, at, from);
+      const [first] = canceled;
+      if (first === undefined) return err({ type: 'gone' });
       const nextRules = rules.filter((rule) => !canceled.includes(rule));
-      return changedRule === undefined ? err({ type: 'gone' }) : ok({ nextRules, changedRule });
+      return ok({ nextRules, changedRule: withLatestEnd(first, canceled) });
     });
   }
 
@@ -268,6 +268,25 @@ export function createDelegations(deps: Pick<Ports, 'store' | 'ids' | 'clock' | 
 }
 
 export type Delegations = ReturnType<typeof createDelegations>;
+
+/** Adds the rule `id`, or replaces it. */
+function withEdit(
+  rules: readonly DelegationRule[],
+  edit: DelegationEdit,
+  origin: Pick<DelegationRule, 'id' | 'person' | 'createdAt' | 'createdBy'>,
+): Result<Change, DelegationRefusal> {
+  const { id, person, createdAt: at } = origin;
+  const replaced = rules.find((rule) => rule.id === id && rule.until > at);
+  if (edit.id !== undefined && replaced === undefined) return err({ type: 'gone' });
+
+  const terms = applyEdit(edit, replaced);
+  if (!terms.ok) return err({ type: 'faults', faults: terms.error });
+  const checked = checkDelegation({ ...terms.value, id, person }, { existing: rules, at });
+  if (!checked.ok) return err({ type: 'faults', faults: checked.error });
+  const endsMidDay = replaced?.until === terms.value.until ? replaced.endsMidDay : undefined;
+  const changedRule = { ...origin, ...terms.value, endsMidDay };
+  return ok({ nextRules: [...rules.filter((rule) => rule.id !== id), changedRule], changedRule });
+}
 
 function parseRules(value: unknown): StoredRules {
   const { version, data } = readOrThrow(storedRow, value, 'stored delegations');

@@ -43,7 +43,7 @@ import type { Connections } from '../../../src/messaging/workspaces/connections'
 import type { ConnectionEvent } from '../../../src/messaging/workspaces/events';
 import { type Connection, DEFAULT_BEHAVIOR, type SlackSecrets } from '../../../src/messaging/workspaces/model';
 import { DEFAULT_SETTINGS } from '../../../src/messaging/workspaces/settings';
-import type { DelegationDraft, DelegationRule } from '../../../src/site/people/core/delegation';
+import type { DelegationEdit, DelegationRule } from '../../../src/site/people/core/delegation';
 import { type People, TRUSTS } from '../../../src/site/people/core/model';
 import { BEN, CLEO, notification, RITA } from '../../support/builders';
 import { EVERYONE_SEES, fakeClock, fakeLog } from '../../support/fake-ports';
@@ -370,7 +370,7 @@ export function givenBridge(setting: Setting = {}) {
     },
     delegations: {
       loadRules: async () => new Map([[BEN, setting.rules ?? []]]),
-      async save(whose: unknown, draft: DelegationDraft, by: AccountId) {
+      async save(whose: unknown, draft: DelegationEdit, by: AccountId) {
         saved.push({ whose, draft, by });
         return setting.saves ?? ok(true);
       },

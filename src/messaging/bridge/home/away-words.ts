@@ -1,7 +1,8 @@
 import { APP_COMMAND } from '../../../base/app-names';
 import { type Instant, isExternal } from '../../../base/shared/brand';
 import { plural } from '../../../base/shared/format';
-import { NEVER } from '../../../base/time/instant';
+import { dateFormatterFor } from '../../../base/time/dates';
+import { firstKnownZone, NEVER, timeOfDay } from '../../../base/time/instant';
 import {
   type Absence,
   absenceAt,
@@ -15,7 +16,24 @@ import { dayStartingAt, personIn, slackDate, untilDayOf } from '../../blocks/ele
 
 type Period = Pick<DelegationRule, 'from' | 'until' | 'endsMidDay'>;
 
-export const HOW_TO_CANCEL = `To cancel it, type \`${APP_COMMAND} away cancel\`.`;
+const CANCEL = `${APP_COMMAND} away cancel`;
+
+/** Names the absence by its start, so that the advice still holds after the person has planned another. */
+export const howToCancel = (from: Instant, timeZone: string): string =>
+  `To cancel it, type \`${CANCEL} ${typedStart(from, timeZone)}\`.`;
+
+/** `2026-10-20`, or `2026-10-20 14:00` for an absence that begins during a day. */
+export function typedStart(from: Instant, timeZone: string): string {
+  const zone = firstKnownZone(timeZone) ?? 'UTC';
+  const [date, time] = [dateFormatterFor(zone)(from), timeOfDay(zone, from)];
+  return time === '00:00' ? date : `${date} ${time}`;
+}
+
+export function cancelledText({ from, until, endsMidDay }: Period): string {
+  if (until === NEVER) return `Your absence from ${slackDate(from)} is cancelled.`;
+  const end = endsMidDay ? `until ${slackDate(until)}` : untilDayOf(until);
+  return `Your absence from ${slackDate(from)} ${end} is cancelled.`;
+}
 
 /** Says whether the person is away now, in mrkdwn. */
 export function availabilityText(rules: readonly DelegationRule[], at: Instant, people: People): string {
@@ -49,7 +67,7 @@ export const plannedText = (period: Period): string =>
 /** Describes the next absence that hasn't begun. Empty if there is none. */
 export function nextAbsenceText(rules: readonly DelegationRule[], at: Instant): string {
   const planned = plannedAbsence(rules, at);
-  return planned === undefined ? '' : ` ${plannedText(periodOf(planned, rules))} ${HOW_TO_CANCEL}`;
+  return planned === undefined ? '' : ` ${plannedText(periodOf(planned, rules))} To cancel it, type \`${CANCEL}\`.`;
 }
 
 /** An absence can span several rules. The one that ends it says whether the person returns during a day. */

@@ -1,14 +1,14 @@
 import { APP_COMMAND, APP_NAME } from '../../../base/app-names';
-import type { AccountId } from '../../../base/shared/brand';
+import type { AccountId, Instant } from '../../../base/shared/brand';
 import type { Result } from '../../../base/shared/result';
 import type { PeriodProblem } from '../../../base/time/typed-period';
-import { isPlanned, runningDelegation } from '../../../site/people/core/absence';
+import { isPlanned, plannedRules, runningDelegation } from '../../../site/people/core/absence';
 import type { DelegationRule } from '../../../site/people/core/delegation';
 import type { Connection } from '../../workspaces/model';
 import type { SlackOrigin } from '../requests/parse';
 import type { SlackRefusal } from '../words';
-import { nextAbsenceText } from './away-words';
-import { type DelegationFormDeps, saveAbsence } from './delegation';
+import { cancelledText, howToCancel, nextAbsenceText, plannedText, typedStart } from './away-words';
+import { type DelegationFormDeps, loadAwayText } from './delegation';
 import { delegationRefused, type OwnForms } from './forms';
 
 type Deps = DelegationFormDeps & {
@@ -21,7 +21,8 @@ export type AwayCommands = {
   setAway(sender: SlackOrigin, period: string, connection: Connection): Promise<string>;
   /** Ends the current absence, and reminds the person of a planned one. */
   setBack(sender: SlackOrigin): Promise<string>;
-  cancelPlanned(sender: SlackOrigin): Promise<string>;
+  /** `start` is what the person typed after `cancel`. If it is empty, this cancels the next absence. */
+  cancelPlanned(sender: SlackOrigin, start: string, connection: Connection): Promise<string>;
 };
 
 const PROBLEMS: Record<PeriodProblem, string> = {
@@ -86,6 +87,24 @@ export function createAwayCommands(deps: Deps): AwayCommands {
     return `${outcome}${nextAbsenceText(await loadOwnRules(account), clock.now())}`;
   }
 
+  /** The start of the planned absence that the person means by a day, or by the words of `howToCancel`. */
+  async function findStart(account: AccountId, typed: string, timeZone: string): Promise<Instant | undefined> {
+    const starts = plannedRules(await loadOwnRules(account), clock.now()).map(({ from }) => from);
+    const advised = starts.find((start) => typedStart(start, timeZone) === typed);
+    if (advised !== undefined) return advised;
+    const { readTypedPeriod } = await import('../../../base/time/typed-period');
+    const period = readTypedPeriod(typed, timeZone, clock.now());
+    if (!period.ok) return undefined;
+    const { from = clock.now(), until } = period.value;
+    return starts.find((start) => from <= start && start < until);
+  }
+
+  async function cancel(account: AccountId, from?: Instant): Promise<string> {
+    const canceled = await delegations.cancelPlanned(account, from);
+    if (canceled.ok) return conclude(account, cancelledText(canceled.value));
+    return conclude(account, from === undefined ? NOTHING_PLANNED : NO_SUCH_START);
+  }
+
   return {
     async setAway(sender, typed, connection) {
       const [account, timeZone, { readTypedPeriod, suggestPeriods }] = await Promise.all([
@@ -96,10 +115,16 @@ export function createAwayCommands(deps: Deps): AwayCommands {
       if (!account.ok) return delegationRefused(account.error);
       const period = readTypedPeriod(typed, timeZone, clock.now());
       if (!period.ok) return questionFor(period.error, suggestPeriods(typed, timeZone, clock.now()));
-      const saved = await saveAbsence(deps, sender.team, account.value, period.value);
-      if (saved.ok) return saved.value;
-      const hasTooManyRules = saved.error.type === 'faults' && saved.error.faults[0]?.field === 'rules';
-      return hasTooManyRules ? TOO_MANY : OUT_OF_RANGE;
+      const { until, ...options } = period.value;
+      const saved = await delegations.setAway(account.value, until, account.value, options);
+      if (!saved.ok) {
+        const hasTooManyRules = saved.error.type === 'faults' && saved.error.faults[0]?.field === 'rules';
+        return hasTooManyRules ? TOO_MANY : OUT_OF_RANGE;
+      }
+      await followUp({ type: 'delegations', whose: account.value });
+      const { from } = options;
+      if (from === undefined) return loadAwayText(deps, sender.team, account.value);
+      return `${plannedText({ ...period.value, from })} ${howToCancel(from, timeZone)}`;
     },
 
     async setBack(sender) {
@@ -109,16 +134,19 @@ export function createAwayCommands(deps: Deps): AwayCommands {
       return conclude(account.value, ended.ok ? 'You’re available again.' : 'You’re already available.');
     },
 
-    async cancelPlanned(sender) {
+    async cancelPlanned(sender, start, connection) {
       const account = await authorizeChange(sender, plannedDelegation);
       if (!account.ok) return delegationRefused(account.error);
-      const canceled = await delegations.cancelPlanned(account.value);
-      return conclude(account.value, canceled.ok ? 'Your planned absence is cancelled.' : NOTHING_PLANNED);
+      if (start === '') return cancel(account.value);
+      const from = await findStart(account.value, start, await ownForms.fetchTimeZone(sender, connection));
+      return from === undefined ? conclude(account.value, NO_SUCH_START) : cancel(account.value, from);
     },
   };
 }
 
-const NOTHING_PLANNED = `You have no planned absence. To end a current one, type \`${APP_COMMAND} back\`.`;
+const HOW_TO_END = `To end a current one, type \`${APP_COMMAND} back\`.`;
+const NOTHING_PLANNED = `You have no planned absence. ${HOW_TO_END}`;
+const NO_SUCH_START = `Nothing was cancelled: Baton found no planned absence that begins then. ${HOW_TO_END}`;
 
 const plannedDelegation: typeof runningDelegation = (rules, at) =>
   rules.find((rule) => isPlanned(rule, at) && rule.to.length > 0);

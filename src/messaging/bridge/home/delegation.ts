@@ -1,167 +1,155 @@
-import type { InputBlock, ModalView } from '@slack/types';
+import type { ModalView } from '@slack/types';
 import { APP_COMMAND } from '../../../base/app-names';
 import type { Clock } from '../../../base/ports';
-import type { AccountId, Instant, PersonId, SlackTeamId, SlackUserId } from '../../../base/shared/brand';
-import type { InputIssue } from '../../../base/shared/errors';
+import {
+  type AccountId,
+  accountsAmong,
+  type Instant,
+  type PersonId,
+  type SlackTeamId,
+  type SlackUserId,
+} from '../../../base/shared/brand';
+import { list } from '../../../base/shared/format';
 import { err, ok, type Result } from '../../../base/shared/result';
-import type { TypedPeriod } from '../../../base/time/typed-period';
+import { addDays, dateFormatterFor } from '../../../base/time/dates';
+import { firstKnownZone } from '../../../base/time/instant';
 import { loadWallClock } from '../../../base/time/wall-clock';
-import { absenceAt, runningDelegation } from '../../../site/people/core/absence';
-import type { DelegationDraft, DelegationRule } from '../../../site/people/core/delegation';
+import { type Absence, currentAbsence, runningDelegation } from '../../../site/people/core/absence';
+import type { DelegationRule } from '../../../site/people/core/delegation';
 import type { People } from '../../../site/people/core/model';
-import { DELEGATE_FORM, DELEGATE_HERE_FORM } from '../../blocks/actions';
-import { label, section, untilDayOf } from '../../blocks/elements';
+import type { DelegationRefusal, Delegations } from '../../../site/people/delegations';
+import { untilDayOf } from '../../blocks/elements';
 import type { Senders } from '../clicks/senders';
 import type { FollowUp } from '../requests/enqueue';
 import type { FormSubmission } from '../requests/parse';
-import { type FormFaults, input, title } from '../views';
-import { availabilityText, HOW_TO_CANCEL, plannedText } from './away-words';
+import type { FormFaults } from '../views';
+import { type AwayEntries, awayForm, awayFormFaults, daysOf, PERSON, readAwayForm } from './away-form';
+import { availabilityText, plannedText } from './away-words';
 
-/** Block ids of the inputs. */
-const PERSON = 'person';
-const LAST_DAY = 'last-day';
+/** Fills in and saves the form for an absence. It is stored by the same call as the form under My settings. */
 
-const personInput = (text: string): InputBlock => input(PERSON, text, { type: 'users_select', action_id: PERSON });
-const lastDayInput = (): InputBlock => input(LAST_DAY, 'Last day away', { type: 'datepicker', action_id: LAST_DAY });
-const EFFECT = 'You can still decide yourself. New work goes to others.';
-
-export const awayForm = (): ModalView => ({
-  type: 'modal',
-  callback_id: DELEGATE_FORM,
-  title: title('Away'),
-  submit: label('Save'),
-  close: label('Cancel'),
-  blocks: [lastDayInput(), { ...personInput('Delegate for approvals'), optional: true }, section(EFFECT)],
-});
-
-/** `token` belongs to the message from which the form was opened. */
-export const delegateForm = (token: string): ModalView => ({
-  type: 'modal',
-  callback_id: DELEGATE_HERE_FORM,
-  private_metadata: token,
-  title: title('Delegate'),
-  submit: label('Delegate'),
-  close: label('Cancel'),
-  blocks: [personInput('Delegate for all your approvals'), lastDayInput(), section(EFFECT)],
-});
-
-const DAY = /^\d{4}-\d{2}-\d{2}$/;
-
-function readDelegateForm({
-  form,
-  entries,
-}: FormSubmission): Result<{ user?: SlackUserId; lastDay: string }, FormFaults> {
-  const user = entries.get(PERSON)?.user;
-  const lastDay = entries.get(LAST_DAY)?.date;
-  if (user === undefined && form === DELEGATE_HERE_FORM) return err({ [PERSON]: 'Choose a person.' });
-  if (lastDay === undefined || !DAY.test(lastDay) || Number.isNaN(Date.parse(lastDay))) {
-    return err({ [LAST_DAY]: 'Choose a day.' });
-  }
-  return ok({ user, lastDay });
-}
-
-type Refusal = { readonly type: 'faults'; readonly faults: readonly InputIssue[] } | { readonly type: 'gone' };
+type Changes = 'setAway' | 'setBack' | 'save' | 'remove';
 
 export type DelegationFormDeps = {
   clock: Clock;
   senders: Pick<Senders, 'resolveAccount'>;
   followUp: FollowUp;
   loadKnownPeople: (team: SlackTeamId, ids: readonly PersonId[]) => Promise<People>;
-  delegations: {
-    loadRules: (people: readonly PersonId[]) => Promise<ReadonlyMap<PersonId, readonly DelegationRule[]>>;
-    setAway(
-      whose: AccountId,
-      until: Instant,
-      by: AccountId,
-      options?: Omit<TypedPeriod, 'until'>,
-    ): Promise<Result<unknown, Refusal>>;
-    cancelPlanned(whose: AccountId): Promise<Result<unknown, Refusal>>;
-    setBack(whose: AccountId, by: AccountId): Promise<Result<unknown, Refusal>>;
-    save(whose: PersonId, draft: DelegationDraft, by: AccountId): Promise<Result<unknown, Refusal>>;
-    remove(whose: PersonId, ruleId: string): Promise<Result<unknown, Refusal>>;
+  delegations: Pick<Delegations, 'loadRules' | 'cancelPlanned'> & {
+    [Name in Changes]: (...args: Parameters<Delegations[Name]>) => Promise<Result<unknown, DelegationRefusal>>;
   };
 };
+
+type AbsentPerson = { readonly account: AccountId; readonly timeZone: string };
+
+/** The form for the current absence. It is empty if that has ended. */
+export async function loadAwayForm(
+  deps: DelegationFormDeps,
+  team: SlackTeamId,
+  { account, timeZone }: AbsentPerson,
+): Promise<ModalView> {
+  const rule = currentAbsence(await loadRulesOf(deps, account), deps.clock.now());
+  if (rule === undefined) return awayForm();
+  return awayForm({ rule, people: await deps.loadKnownPeople(team, rule.to), timeZone: zoneOrUtc(timeZone) });
+}
 
 /** Returns the reply to show to the person, or the errors for each input. */
 export async function saveDelegation(
   deps: DelegationFormDeps,
   submission: FormSubmission,
-  { account, timeZone }: { account: AccountId; timeZone: string },
+  { account, timeZone: slackZone }: AbsentPerson,
 ): Promise<Result<string, FormFaults>> {
-  const read = readDelegateForm(submission);
+  const { clock, delegations, followUp } = deps;
+  const read = readAwayForm(submission);
   if (!read.ok) return read;
-  const { user, lastDay } = read.value;
-  const until = await resolveEndOfDate(lastDay, timeZone);
-  if (user === undefined) {
-    const away = await saveAbsence(deps, submission.team, account, { until });
-    return away.ok ? away : err(faultsOf(away.error));
-  }
-  return saveWithDelegate(deps, submission, { account, user, until });
-}
+  const entries = read.value;
+  const timeZone = zoneOrUtc(slackZone);
 
-/** Lets the Slack user `user` decide for `account`. */
-async function saveWithDelegate(
-  { clock, senders, followUp, delegations }: DelegationFormDeps,
-  submission: FormSubmission,
-  { account, user, until }: { account: AccountId; user: SlackUserId; until: Instant },
-): Promise<Result<string, FormFaults>> {
-  const [delegate, storedRules] = await Promise.all([
-    senders.resolveAccount(submission.team, user, []),
-    delegations.loadRules([account]),
-  ]);
-  if (!delegate.ok) return err({ [PERSON]: delegate.error === 'still-looking' ? STILL_LOOKING : NOT_KNOWN });
+  const isChange = entries.changes !== undefined;
+  const saved = isChange ? currentAbsence(await loadRulesOf(deps, account), clock.now()) : undefined;
+  if (saved?.id !== entries.changes) return err({ [PERSON]: GONE });
+  const chosen = await resolveDelegates(deps, submission.team, entries.users, saved?.to ?? []);
+  if (!chosen.ok) return chosen;
 
-  // The form in App Home replaces the current absence, with its delegate and end. The form of a message adds a rule.
-  const rulesToReplace = submission.form === DELEGATE_FORM ? (storedRules.get(account) ?? []) : [];
-  const now = clock.now();
-  // Saving under the running delegation's ID overwrites it.
-  const { id, from = now } = runningDelegation(rulesToReplace, now) ?? {};
-  const saved = await delegations.save(account, { id, from, until, definitions: 'all', to: [delegate.value] }, account);
-  if (!saved.ok) return err(faultsOf(saved.error));
-  const mustMoveEndOfAbsence = absenceAt(rulesToReplace, now) !== undefined;
-  if (mustMoveEndOfAbsence) await delegations.setAway(account, until, account);
+  const to = [...new Set([...chosen.value, ...(saved?.to.filter(entries.keeps) ?? [])])];
+  const period = await resolvePeriod(entries, saved, timeZone, clock.now());
+  // With the modal's ID, a submission that Slack delivers twice is stored once.
+  const edit = { id: saved?.id, requestId: submission.viewId, ...period, definitions: 'all', to } as const;
+  const stored = await delegations.save(account, edit, account, { isWholeAbsence: isChange });
+  if (!stored.ok) return err(faultsOf(stored.error, entries, timeZone));
   await followUp({ type: 'delegations', whose: account });
-  return ok(`<@${user}> can decide for you ${untilDayOf(until)}.`);
+
+  if (to.length === 0)
+    return ok(period.from > clock.now() ? plannedText(period) : await loadAwayText(deps, submission.team, account));
+  const names = delegateNames(entries.users, to.length - new Set(chosen.value).size);
+  return ok(delegatedText(names, period, saved, clock.now()));
 }
 
-/** Marks the person as away without naming a delegate. Returns the reply to show. */
-export async function saveAbsence(
-  { clock, followUp, delegations, loadKnownPeople }: DelegationFormDeps,
-  team: SlackTeamId,
+const faultsOf = (refusal: DelegationRefusal, entries: AwayEntries, timeZone: string): FormFaults =>
+  refusal.type === 'gone' ? { [PERSON]: GONE } : awayFormFaults(refusal.faults, entries, timeZone);
+
+function delegatedText(names: string, period: Absence, saved: DelegationRule | undefined, now: Instant): string {
+  if (period.from > now) return `${plannedText(period)} ${names} can decide for you.`;
+  const endsMidDay = saved?.endsMidDay && saved.until === period.until;
+  return `${names} can decide for you ${endsMidDay ? 'until you’re back' : untilDayOf(period.until)}.`;
+}
+
+/** The reply to a person who has just become away. */
+export async function loadAwayText(deps: DelegationFormDeps, team: SlackTeamId, account: AccountId): Promise<string> {
+  const rules = await loadRulesOf(deps, account);
+  const at = deps.clock.now();
+  const people = await deps.loadKnownPeople(team, runningDelegation(rules, at)?.to ?? []);
+  return `${availabilityText(rules, at, people)} Work offered to you goes to others.`;
+}
+
+const loadRulesOf = async (
+  { delegations }: DelegationFormDeps,
   account: AccountId,
-  { until, ...options }: TypedPeriod,
-): Promise<Result<string, Refusal>> {
-  const saved = await delegations.setAway(account, until, account, options);
-  if (!saved.ok) return saved;
-  await followUp({ type: 'delegations', whose: account });
-  const { from, endsMidDay } = options;
-  if (from !== undefined) return ok(`${plannedText({ from, until, endsMidDay })} ${HOW_TO_CANCEL}`);
-  const rules = (await delegations.loadRules([account])).get(account) ?? [];
-  const at = clock.now();
-  const people = await loadKnownPeople(team, runningDelegation(rules, at)?.to ?? []);
-  return ok(`${availabilityText(rules, at, people)} Work offered to you goes to others.`);
+): Promise<readonly DelegationRule[]> => (await delegations.loadRules([account])).get(account) ?? [];
+
+const zoneOrUtc = (timeZone: string): string => firstKnownZone(timeZone) ?? 'UTC';
+
+async function resolveDelegates(
+  { senders }: DelegationFormDeps,
+  team: SlackTeamId,
+  users: readonly SlackUserId[],
+  savedDelegates: readonly PersonId[],
+): Promise<Result<readonly AccountId[], FormFaults>> {
+  const found = await Promise.all(
+    users.map((user) => senders.resolveAccount(team, user, accountsAmong(savedDelegates))),
+  );
+  const index = found.findIndex((account) => !account.ok);
+  const failed = found[index];
+  if (failed === undefined || failed.ok) return ok(found.flatMap((account) => (account.ok ? [account.value] : [])));
+  // An error is plain text, so it can't mention the person.
+  const who = users.length === 1 ? 'this person' : `person ${index + 1} in this list`;
+  return err({ [PERSON]: failed.error === 'still-looking' ? stillLookingText(who) : notKnownText(who) });
 }
 
-const NOT_KNOWN = `Baton does not know the Atlassian account of this person. Ask them to type ${APP_COMMAND} link, or choose someone else.`;
-const STILL_LOOKING = 'Baton is still finding out who this person is. Save again in a minute.';
-const SAVE_FAILED = 'Couldn’t save this. Close the form and try again.';
-
-/** Falls back to UTC for an unknown time zone. */
-async function resolveEndOfDate(date: string, timeZone: string): Promise<Instant> {
+/** A day that wasn't changed keeps its saved time. A new absence whose first day is today starts now. */
+async function resolvePeriod(
+  { firstDay, lastDay }: AwayEntries,
+  saved: Absence | undefined,
+  timeZone: string,
+  now: Instant,
+): Promise<Absence> {
   const wallClock = await loadWallClock();
-  return wallClock.endOfDate(wallClock.isTimeZone(timeZone) ? timeZone : 'UTC', date);
+  const savedDays = saved && daysOf(saved, timeZone);
+  const until =
+    saved !== undefined && lastDay === savedDays?.lastDay ? saved.until : wallClock.endOfDate(timeZone, lastDay);
+  if (firstDay === undefined || firstDay === savedDays?.firstDay) return { from: saved?.from ?? now, until };
+  if (firstDay === dateFormatterFor(timeZone)(now)) return { from: now, until };
+  return { from: wallClock.endOfDate(timeZone, addDays(firstDay, -1)), until };
 }
 
-/** Shows errors about people at the person input, and all other errors at the date input. */
-function faultsOf(refusal: Refusal): FormFaults {
-  if (refusal.type === 'gone') return { [PERSON]: SAVE_FAILED };
-  const delegateFaults = refusal.faults.filter(({ field }) => field.startsWith('to'));
-  const otherFaults = refusal.faults.filter((fault) => !delegateFaults.includes(fault));
-  return { ...errorAt(PERSON, delegateFaults), ...errorAt(LAST_DAY, otherFaults) };
+function delegateNames(users: readonly SlackUserId[], otherCount: number): string {
+  const mentions = users.map((user) => `<@${user}>`);
+  if (otherCount === 0) return list(mentions);
+  const others = otherCount === 1 ? 'other delegate' : 'other delegates';
+  return list([...mentions, `${mentions.length === 0 ? 'Your' : 'your'} ${others}`]);
 }
 
-/** Leaves out the field's name, because its label is right above the error. */
-function errorAt(block: string, faults: readonly InputIssue[]): FormFaults {
-  if (faults.length === 0) return {};
-  return { [block]: faults.map(({ problem }) => `This ${problem}.`).join(' ') };
-}
+const notKnownText = (who: string): string =>
+  `Baton does not know the Atlassian account of ${who}. Ask them to type ${APP_COMMAND} link, or choose someone else.`;
+const stillLookingText = (who: string): string => `Baton is still finding out who ${who} is. Save again in a minute.`;
+const GONE = 'This absence has ended or was replaced. Close the form, and open it again.';

@@ -27,7 +27,7 @@ import {
   title,
 } from '../views';
 import { refusedText, type SlackRefusal } from '../words';
-import { type DelegationFormDeps, saveDelegation } from './delegation';
+import { type DelegationFormDeps, loadAwayForm, saveDelegation } from './delegation';
 import { digestForm, digestText, readDigestForm, WANTED } from './digest';
 
 export type HomeFormDeps = DelegationFormDeps & {
@@ -55,7 +55,7 @@ type Person = { readonly account: AccountId; readonly timeZone: string };
 /** A form that belongs to no engine. */
 type OwnForm = {
   /** Undefined if the form is the same for everyone, so that it can open without loading anything. */
-  readonly view?: (preferences: Preferences | undefined) => ModalView;
+  readonly view?: (account: AccountId, sender: SlackOrigin, connection: Connection) => Promise<ModalView>;
   /** Returns the account whose settings change, or the reason why the sender may not change them. */
   readonly account: (submission: FormSubmission) => Promise<Result<AccountId, SlackRefusal>>;
   /** Returns the reply to show to the person, or the errors for each input. */
@@ -115,18 +115,22 @@ export function createOwnForms(deps: HomeFormDeps) {
   }
 
   const save: OwnForm['save'] = (submission, person) => saveDelegation(deps, submission, person);
+  const awayView: OwnForm['view'] = async (account, sender, connection) =>
+    loadAwayForm(deps, sender.team, { account, timeZone: await fetchTimeZone(sender, connection) });
+  const quietHoursView: OwnForm['view'] = async (account) => quietHoursForm(await ownSettings.load(account));
+  const digestView: OwnForm['view'] = async (account) => digestForm(await ownSettings.load(account));
   const forms: Record<Name, OwnForm> = {
-    [DELEGATE_FORM]: { account: resolveDecidingAccount, save },
+    [DELEGATE_FORM]: { view: awayView, account: resolveDecidingAccount, save },
     [DELEGATE_HERE_FORM]: { account: findAskedAccount, save },
-    [SETTINGS_FORM]: { view: quietHoursForm, account: resolveTrustedAccount, save: saveQuietHours },
-    [DIGEST_FORM]: { view: digestForm, account: resolveTrustedAccount, save: saveDigest },
+    [SETTINGS_FORM]: { view: quietHoursView, account: resolveTrustedAccount, save: saveQuietHours },
+    [DIGEST_FORM]: { view: digestView, account: resolveTrustedAccount, save: saveDigest },
   };
 
-  async function load(sender: SlackOrigin, name: Name): Promise<ModalView> {
+  async function load(sender: SlackOrigin, name: Name, connection: Connection): Promise<ModalView> {
     const { view } = forms[name];
     const linked = await senders.resolveLink(sender.team, sender.user);
     if (linked === undefined || view === undefined) return textView(OWN_FORMS[name], refusedText('not-linked'));
-    return view(await ownSettings.load(linked.account));
+    return view(linked.account, sender, connection);
   }
 
   async function submit(submission: FormSubmission, name: Name, connection: Connection): Promise<SlackAnswer> {

@@ -5,7 +5,17 @@ import { describeError, PermanentError } from '../../../base/shared/errors';
 import { isSameJson } from '../../../base/shared/same-json';
 import type { SlackClient } from '../../../clients/slack/client';
 import type { DelegationRule } from '../../../site/people/core/delegation';
-import { BACK, DIGEST, DIGEST_FORM, END_DELEGATION, REFRESH, SETTINGS, SETTINGS_FORM } from '../../blocks/actions';
+import {
+  BACK,
+  CHANGE,
+  DELEGATE_FORM,
+  DIGEST,
+  DIGEST_FORM,
+  END_DELEGATION,
+  REFRESH,
+  SETTINGS,
+  SETTINGS_FORM,
+} from '../../blocks/actions';
 import { markIfTitlesOnly } from '../../blocks/titles-only';
 import type { SlackBehavior } from '../../core/delivery';
 import { type Inbox, type InboxLoader, namedIn, peopleIn } from '../../core/inbox';
@@ -19,7 +29,7 @@ import type { PauseTexts } from '../pause';
 import type { FollowUp } from '../requests/enqueue';
 import type { HomeClick, SlackOrigin } from '../requests/parse';
 import type { AwayCommands } from './away';
-import { awayForm, delegateForm } from './delegation';
+import { awayForm, delegateForm } from './away-form';
 import { delegationRefused, type HomeFormDeps, type OwnForms } from './forms';
 import { type HomeContent, renderHome, SHOWN_REQUESTS, SHOWN_TASKS } from './render';
 
@@ -154,8 +164,11 @@ export function createHome(deps: AppHomeDeps) {
   }
 
   /** Opens the delegation form from App Home, or from a message that asks the person for something. */
-  const openDelegation = (request: ModalRequest): Promise<string | undefined> =>
-    forms.openFilled(request, request.click.kind === 'button' ? delegateForm(request.click.token) : awayForm());
+  function openDelegation(request: ModalRequest): Promise<string | undefined> {
+    const { kind, token } = request.click;
+    if (kind === 'button') return forms.openFilled(request, delegateForm(token));
+    return token === CHANGE ? forms.openForm(request, DELEGATE_FORM) : forms.openFilled(request, awayForm());
+  }
 
   async function endDelegation(sender: SlackOrigin, ruleId: string): Promise<string> {
     const account = await ownForms.resolveDecidingAccount(sender);

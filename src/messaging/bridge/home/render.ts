@@ -4,7 +4,7 @@ import type { AccountId, Instant } from '../../../base/shared/brand';
 import { isActiveAbsence } from '../../../site/people/core/absence';
 import type { DelegationRule } from '../../../site/people/core/delegation';
 import type { People } from '../../../site/people/core/model';
-import { BACK, DELEGATE, DIGEST, END_DELEGATION, REFRESH, SETTINGS } from '../../blocks/actions';
+import { BACK, CHANGE, DELEGATE, DIGEST, END_DELEGATION, REFRESH, SETTINGS } from '../../blocks/actions';
 import { delayText, progressBlock } from '../../blocks/click-progress';
 import {
   actions,
@@ -216,7 +216,7 @@ function awayBlocks({ delegations, at, people, behavior }: LinkedContent): Known
     .filter((rule) => rule.until > at && !isActiveAbsence(rule, at))
     .sort((a, b) => a.from - b.from);
   const buttons = delegations.some((rule) => isActiveAbsence(rule, at))
-    ? [button(END_DELEGATION, 'I’m back', BACK), button(DELEGATE, 'Change…', 'delegate')]
+    ? [button(END_DELEGATION, 'I’m back', BACK), button(DELEGATE, 'Change…', CHANGE)]
     : [button(DELEGATE, 'Set as away…', 'delegate')];
   return [
     header('Away'),

@@ -50,11 +50,51 @@ export const longAbsencesIn = (absences: readonly Absence[] | undefined, at: Ins
 
 /** The next absence that hasn't begun. */
 export const plannedAbsence = (rules: readonly DelegationRule[], at: Instant): Absence | undefined =>
-  absencesIn(rules.filter((rule) => isPlanned(rule, at)))[0];
+  absencesIn(plannedRules(rules, at))[0];
 
 /** The rule that names the delegates of a person who is away. Such rules never overlap. */
 export const runningDelegation = (rules: readonly DelegationRule[], at: Instant): DelegationRule | undefined =>
   rules.find((rule) => isActiveAbsence(rule, at) && rule.to.length > 0);
+
+/**
+ * The running absence as one rule, for a form to edit. It can be stored as several, such as a delegation within a longer
+ * absence. This one has the delegation's ID and delegates, and the latest end.
+ */
+export function currentAbsence(rules: readonly DelegationRule[], at: Instant): DelegationRule | undefined {
+  const active = rules.filter((rule) => isActiveAbsence(rule, at));
+  const main = runningDelegation(active, at) ?? active.find(({ pools }) => pools === undefined) ?? active[0];
+  return main && withLatestEnd(main, active);
+}
+
+/** Stores the running absence as the one rule that `currentAbsence` describes, and ends its other rules. */
+export function withCurrentAbsenceMerged(rules: readonly DelegationRule[], at: Instant): readonly DelegationRule[] {
+  const current = currentAbsence(rules, at);
+  return rules.map((rule) => {
+    if (rule.id === current?.id) return current;
+    return isActiveAbsence(rule, at) ? cutOffAt(rule, at) : rule;
+  });
+}
+
+export function withLatestEnd(rule: DelegationRule, others: readonly DelegationRule[]): DelegationRule {
+  const { until, endsMidDay } = others.reduce((last, other) => (other.until > last.until ? other : last), rule);
+  return { ...rule, until, endsMidDay };
+}
+
+/** The planned rules that begin at `from`, or else all rules of the next absence. Earliest first. */
+export function rulesToCancel(
+  rules: readonly DelegationRule[],
+  at: Instant,
+  from?: Instant,
+): readonly DelegationRule[] {
+  const planned = plannedRules(rules, at);
+  if (from !== undefined) return planned.filter((rule) => rule.from === from);
+  const absenceEnd = plannedAbsence(rules, at)?.until ?? at;
+  return planned.filter(({ until }) => until <= absenceEnd);
+}
+
+/** Earliest first. */
+export const plannedRules = (rules: readonly DelegationRule[], at: Instant): readonly DelegationRule[] =>
+  rules.filter((rule) => isPlanned(rule, at)).sort((one, other) => one.from - other.from);
 
 const cutOffAt = (rule: DelegationRule, end: Instant): DelegationRule => ({
   ...rule,

@@ -147,8 +147,11 @@ function checkAgainstOtherRules(draft: DelegationDraft, others: readonly Delegat
   const faults: InputIssue[] = [];
   if (others.length >= MAX_RULES) faults.push({ field: 'rules', problem: `must be at most ${MAX_RULES} for a person` });
   // An absence without a delegate may overlap with a delegation, whichever is created first.
-  if (others.some((rule) => hasDelegate(rule) === hasDelegate(draft) && overlaps(rule, draft))) {
-    faults.push({ field: 'from', problem: 'must not overlap with another rule for the same definition' });
+  const other = others.find((rule) => hasDelegate(rule) === hasDelegate(draft) && overlaps(rule, draft));
+  if (other !== undefined) {
+    const { from, until } = other;
+    const field = from > draft.from ? 'until' : 'from';
+    faults.push({ field, problem: 'must not overlap with another absence', overlaps: { from, until } });
   }
   return faults;
 }

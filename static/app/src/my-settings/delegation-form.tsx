@@ -10,9 +10,9 @@ import { Fold } from '../ui/fold';
 import { lockWhile } from '../ui/form-lock';
 import { PlainButton } from '../ui/plain-button';
 import { RadioField } from '../ui/radio-field';
-import { refusalAt } from '../ui/refusals';
 import { SegmentedButtons } from '../ui/segmented-field';
 import {
+  absenceRefusalAt,
   type DelegatedDefinition,
   type DelegationInput,
   lastDayOf,
@@ -37,7 +37,7 @@ export function DelegationForm({ initial, definitions, close }: FormProps): Reac
   });
   const isAbsence = draft.definitions === 'all';
   const missing = missingInputErrors(draft);
-  const errorAt: ErrorAt = (input) => (wasSent ? missing[input] : undefined) ?? refusalAt(save.data, input);
+  const errorAt: ErrorAt = (input) => (wasSent ? missing[input] : undefined) ?? absenceRefusalAt(save.data, input);
 
   function send(event: FormEvent): void {
     event.preventDefault();

@@ -1,4 +1,5 @@
-import type { DelegationView } from '../../../../src/app/contract';
+import type { Answer, DelegationView } from '../../../../src/app/contract';
+import { NEVER } from '../../../../src/base/time/instant';
 import type { Input } from '../api';
 import { changedMembers } from '../form/changed';
 import type { PeopleNames } from '../people/people';
@@ -6,6 +7,7 @@ import { addressOf, isExternal, type ShownPerson } from '../people/person';
 import { delegationTexts as texts } from '../texts/my-settings';
 import { formatDay, formatDayOrInstant, formatInstant, isMidnight } from '../ui/dates';
 import { startOf, toDay } from '../ui/days';
+import { refusalAt } from '../ui/refusals';
 
 export type DelegatedDefinition = { id: string; name: string };
 
@@ -47,8 +49,8 @@ export const emptyDraft = (now: Date): DelegationInput => ({
 export const definitionName = (definitions: readonly DelegatedDefinition[], id: string): string =>
   definitions.find((definition) => definition.id === id)?.name ?? texts.goneDefinition;
 
-export function periodOf({ from, until, isOpenEnded }: DelegationView): string {
-  if (isOpenEnded) return texts.openEnded(formatDay(from));
+export function periodOf({ from, until }: Pick<DelegationView, 'from' | 'until'>): string {
+  if (until === NEVER) return texts.openEnded(formatDay(from));
   return isMidnight(until)
     ? texts.period(formatDay(from), formatDay(until - 1))
     : texts.hours(formatDayOrInstant(from), formatInstant(until));
@@ -68,6 +70,13 @@ export const toDraft = (
   definitions:
     definitions === 'all' ? 'all' : definitions.map((each) => ({ id: each, name: definitionName(known, each) })),
 });
+
+/** The refusal for one input of an absence. If another absence is in the way, it names that one. */
+export function absenceRefusalAt(answer: Answer<unknown> | undefined, input: string): string | undefined {
+  const faults = answer?.ok === false ? answer.faults : undefined;
+  const other = faults?.find(({ field }) => field === input)?.overlaps;
+  return other === undefined ? refusalAt(answer, input) : texts.overlaps(periodOf(other));
+}
 
 /** Returns an error message for each required input that is empty. */
 export const missingInputErrors = ({ firstDay, lastDay, to, definitions }: DelegationInput) => ({

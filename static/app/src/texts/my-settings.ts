@@ -49,6 +49,8 @@ export const delegationTexts = {
     to: 'Choose a delegate for these approvals.',
     definitions: 'Choose at least one approval, or all.',
   },
+  overlaps: (period: string) =>
+    `This overlaps another absence (${period}). Choose other days, or change or remove that one first.`,
   save: 'Save',
   cancel: 'Cancel',
   saved: 'Saved',

@@ -432,7 +432,8 @@ describe('delegating', () => {
 
     const until = Date.UTC(2026, 9, 20, 22);
     expect(answer).toEqual({ status: 200, body: '' });
-    expect(saved).toEqual([{ whose: BEN, draft: { from: NOW, until, definitions: 'all', to: [CLEO] }, by: BEN }]);
+    const draft = { requestId: expect.any(String), from: NOW, until, definitions: 'all', to: [CLEO] };
+    expect(saved).toEqual([{ whose: BEN, draft, by: BEN }]);
     expect(did).not.toContain('delegations of ben changed');
     expect(tasks).toMatchObject([
       { type: 'delegations', whose: BEN },
@@ -460,7 +461,7 @@ describe('delegating', () => {
     expect(JSON.parse((await submit('delegate', alone)).body).errors).toEqual({ person: 'Choose a person.' });
     await submit('home-delegate', alone);
 
-    expect(saved).toEqual([{ whose: BEN, until: Date.UTC(2026, 9, 20, 22) }]);
+    expect(saved).toMatchObject([{ whose: BEN, draft: { until: Date.UTC(2026, 9, 20, 22), to: [] } }]);
   });
 
   it('shows each validation error on its field', async () => {

@@ -4,6 +4,7 @@ import type { DelegationView, PersonPageView } from '../../../../../src/app/cont
 import { list } from '../../../../../src/base/shared/format';
 import { useChange, whenAccepted } from '../../api';
 import {
+  absenceRefusalAt,
   type DelegationInput,
   emptyDraft,
   missingInputErrors,
@@ -20,7 +21,6 @@ import { DateField } from '../../ui/date-field';
 import { Outcome } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
 import { FormDialog } from '../../ui/form-dialog';
-import { refusalAt } from '../../ui/refusals';
 import styles from './people.module.css';
 import { PlaceRow } from './place-list';
 import { PERSON_READS } from './reads';
@@ -106,7 +106,7 @@ export function AbsenceDialog({ person, initial, close }: DialogProps): ReactEle
   const save = useChange('person/save-absence', { done: delegationTexts.saved, outdates: PERSON_READS });
   const missing = missingInputErrors(draft);
   const errorAt = (input: (typeof INPUTS)[number]): string | undefined =>
-    (wasSent ? missing[input] : undefined) ?? refusalAt(save.data, input);
+    (wasSent ? missing[input] : undefined) ?? absenceRefusalAt(save.data, input);
 
   function send(): void {
     setSent(true);
