@@ -90,10 +90,13 @@ describe('a rejection that can still be undone', () => {
     return story;
   }
 
-  it('skips its actions once a newer request has started, and says so', async () => {
+  it.each([
+    ['a new request', (story: Story) => story.start('Sign-off', { by: 'cleo' })],
+    ['Request again', async (story: Story) => accepted(await story.act('cleo', { type: 'restart' }))],
+  ])('skips its actions after %s, and says so', async (_how, askAgain) => {
     const story = await openRejection();
 
-    await story.start('Sign-off', { by: 'cleo' });
+    await askAgain(story);
     await story.settle(20);
 
     expect(shopItem(story)?.status).toBe('In review');
