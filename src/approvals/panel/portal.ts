@@ -123,7 +123,8 @@ async function loadStatus(services: ApprovalServices, request: OwnRequest): Prom
   const entries = await Promise.all(
     decidingApprovals
       .filter(({ approval }) => !unstartedDefinitions.some(({ id }) => id === approval.definition.id))
-      .map((deciding) => buildEntry(services, deciding, approvals)),
+      .map(withoutUndoableRejection)
+      .map((deciding) => entryIfClosed(deciding, request) ?? buildEntry(services, deciding, approvals)),
   );
   return {
     isStartWaiting: waitingToStart(subject, rows, stored).some((id) => shownDefinitions.includes(id)) || undefined,
@@ -132,6 +133,27 @@ async function loadStatus(services: ApprovalServices, request: OwnRequest): Prom
       ...entries,
     ],
   };
+}
+
+/** The customer hears of a rejection once it is final. */
+const withoutUndoableRejection = ({ approval, state }: DecidingApproval): DecidingApproval =>
+  approval.status === 'rejected' && !approval.settled ? { approval, state: 'pending' } : { approval, state };
+
+const IS_WAITING: Record<DecidingApproval['state'], boolean> = {
+  pending: true,
+  provisional: true,
+  outdated: true,
+  lapsed: true,
+  approved: false,
+  rejected: false,
+  expired: false,
+  cancelled: false,
+};
+
+/** A request that has been resolved waits for no one, although its approval can stay open. */
+function entryIfClosed({ approval, state }: DecidingApproval, { item }: OwnRequest): PortalEntry | undefined {
+  if (!IS_WAITING[state] || !isClosedAfter(approval, toWorkItemState(item, ''))) return undefined;
+  return { name: approval.definition.name, state, isRequestClosed: true };
 }
 
 /** The starts that were refused, unless an approval has started since, or an earlier one still holds. */

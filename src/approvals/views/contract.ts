@@ -526,6 +526,8 @@ export type PortalEntry = {
   state: DecidingApproval['state'];
   /** Set while only the service team can move the approval on. */
   isStuck?: boolean;
+  /** Set if the approval has no result that counts, and the request was resolved without one. */
+  isRequestClosed?: true;
   isPassedByVote?: boolean;
   isByRule?: boolean;
   /** What the reporter can reply to. */

@@ -26,6 +26,27 @@ describe('the portal', () => {
     await expect(status({ functionKey: 'approvals/list' })).rejects.toThrow('no definition');
   });
 
+  it('shows a rejection only once it can’t be undone', async () => {
+    const { story, place, status } = await raiseInPortal({ terms: { undoMinutes: 10 } });
+
+    accepted(await story.decide('ben', 'reject', { place }));
+    expect(await status()).toEqual(shown('pending'));
+    await story.settle(20);
+
+    expect(await status()).toEqual(shown('rejected'));
+  });
+
+  it('waits for nothing while the request is resolved', async () => {
+    const { story, sandbox, key, place, entry } = await raiseInPortal();
+
+    await sandbox.jira.setStatus(key, 'Done', ADA);
+    expect(await entry()).toEqual({ name: 'Hardware', state: 'pending', isRequestClosed: true });
+    accepted(await story.decide('ben', 'approve', { place }));
+    await story.settle(20);
+
+    expect(await entry()).toEqual({ name: 'Hardware', state: 'approved' });
+  });
+
   it.each([
     [true, 2],
     [false, 0],

@@ -164,7 +164,10 @@ function verdictIn(approvals: readonly ApprovalView[]): string | undefined {
   if (approvals.some((each) => counts(each) && each.state === 'approved' && each.final === undefined))
     return 'approved';
   const [newest] = [...approvals.filter((each) => !isSkipped(each)), ...approvals];
-  if (newest?.setAside === 'overruled') return 'rejected';
+  // The customer hears of a rejection once it is final.
+  const canRejectionBeUndone = approvals.some(({ state, final }) => state === 'rejected' && final !== undefined);
+  if (newest?.setAside === 'overruled') return canRejectionBeUndone ? 'pending' : 'rejected';
+  if (newest?.state === 'rejected' && newest.final !== undefined) return 'pending';
   if (newest?.state !== 'approved') return newest?.state;
   return newest.outdated ? 'outdated' : 'provisional';
 }

@@ -23,7 +23,8 @@ const LOZENGES: Record<Entry['state'], ReactElement> = {
   cancelled: <Lozenge appearance="default">{texts.closed}</Lozenge>,
 };
 
-function lozengeOf({ state, isStuck, isPassedByVote, isByRule, asks }: Entry): ReactElement {
+function lozengeOf({ state, isStuck, isRequestClosed, isPassedByVote, isByRule, asks }: Entry): ReactElement {
+  if (isRequestClosed) return <Lozenge>{texts.requestClosed}</Lozenge>;
   if (state === 'approved' && isByRule) return <Lozenge appearance="success">{texts.approvedByRule}</Lozenge>;
   if (state === 'approved' && isPassedByVote) return <Lozenge>{texts.voteClosed}</Lozenge>;
   if (asks !== undefined) return <Lozenge appearance="new">{texts.waitingForYou}</Lozenge>;

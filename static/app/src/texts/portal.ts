@@ -9,6 +9,7 @@ export const portalTexts = {
   voteClosed: 'Vote closed',
   rejected: 'Rejected',
   closed: 'Closed without approval',
+  requestClosed: 'Request closed',
   whoReads: 'The approver and everyone on this request can read it.',
   notSent: 'Baton couldn’t confirm your reply. Try again in a few minutes.',
   question: {
