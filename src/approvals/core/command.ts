@@ -102,6 +102,8 @@ export type ApprovalCommand =
       readonly comment?: string;
       /** The edits that the person had in view, for which a requester vouches. */
       readonly editMark?: string;
+      /** Set if the form said that the person who requested the changes reads the comment, even from outside. */
+      readonly isShared?: true;
       /** Set if the reporter replies in the portal, to the request for changes with this sequence. */
       readonly portalAsk?: number;
     }

@@ -234,10 +234,8 @@ export function createExternalPage(deps: Deps) {
     const result = await deps.upkeep.handle(stored, command, { id, correlation });
     const updatedVisit = await loadVisit(visit, result.ok ? result.value : undefined);
     if (updatedVisit === undefined) return toNoticePage(NOTICE['not-found'], NOTHING);
-    return show(
-      updatedVisit,
-      result.ok ? { justNow: !isAsked, isAsked } : resultOfRefusal(command, result.error.code, input),
-    );
+    if (!result.ok) return show(updatedVisit, resultOfRefusal(command, result.error.code, input));
+    return show(updatedVisit, isAsked ? { isAsked, sent: { ...input, question: '' } } : { justNow: true });
   }
 
   return answer;

@@ -69,7 +69,7 @@ th{background:#8882}
 .change{border-top:1px solid #8886;padding:.5rem 0}
 .change p{margin:0}
 .content .hint+p{margin-top:-.75rem}
-.content+.content,details,details form{margin-top:1rem}
+.content+.content,details,details[open] summary+label{display:block;margin-top:1rem}
 summary{color:LinkText;cursor:pointer;width:fit-content}
 .fault,.done{border-inline-start:.3rem solid #c9372c;padding:.25rem .75rem;margin:0 0 1rem;font-weight:600}
 .done{border-color:#22a06b}

@@ -8,22 +8,23 @@ import { formatPhrase } from '../../messaging/templates/phrase';
 import type { SubjectName } from '../../site/subjects/core/model';
 import { hasChangedSinceDecision } from '../core/approval';
 import { stepOverdueSince } from '../core/deadlines/overdue';
-import type { Approval, Step } from '../core/model';
+import type { Approval, PendingApproval, Step } from '../core/model';
 import { subjectFromOutside } from '../core/steps/outsiders';
 import { actingRequester } from '../core/steps/stand-in';
+import { waitStateOf } from '../core/turns/wait-state';
 import { voidReasonOf } from '../core/verdict/verdict';
 import { CHANGED_SINCE, decidedText } from '../core/words';
 import { abstentionNotes } from '../notify/words/abstention';
 import { answerNotes } from '../notify/words/answer-notes';
 import { deadlineZoneOf, dueDayOf } from '../notify/words/due';
 import { outcomeLabelOf, VOID_TEXT } from '../notify/words/status';
-import { decisionForm } from './decision-form';
-import { hiddenFields, type RejectedForm, renderTypedText } from './form';
+import { decisionFields } from './decision-form';
+import { hiddenFields, renderTypedText, sharedForm, type UnsavedForm } from './form';
 import { type ExternalPageContext, letterhead, toPage } from './layout';
 import type { LinkState, OpenLinkState } from './link-state';
-import { ownQuestions, questionForm, questionRecipientName } from './questions';
-import { ownEarlierComment, portalNote, renderBackground, renderDecisions } from './so-far';
-import { AFTER } from './words';
+import { ownQuestions, questionFields, questionRecipientName } from './questions';
+import { ownEarlierComment, renderBackground, renderDecisions, renderReply } from './so-far';
+import { AFTER, ASKED_AGAIN_LATER, AWAITED, STILL_OPEN } from './words';
 
 /** The two main pages behind an external approver's link: before their decision, and after it. */
 
@@ -35,7 +36,7 @@ export type FormResult = {
   readonly isAsked?: boolean;
   /** The HTTP status. */
   readonly status?: number;
-} & Partial<RejectedForm>;
+} & UnsavedForm;
 
 /** Renders the page for a person who can decide. Without the content, it has no decision form. */
 export function renderForm(
@@ -44,14 +45,17 @@ export function renderForm(
   { status = 200, fault, sent, isAsked }: FormResult,
 ): PageAnswer {
   const { approval, nameOf, company, content } = context;
-  const rejected = fault && sent && { fault, sent };
   const kind = open.step.vote === undefined ? 'Approval' : 'Vote';
   const title = `${kind} requested: ${subjectName({ ...approval.subject, title: (content ?? approval.subject).title })}`;
   const requester = html`<bdi>${nameOf(approval.requester)}</bdi>`;
   const onBehalf = open.inPlaceOf === undefined ? NOTHING : html` You decide for <bdi>${nameOf(open.inPlaceOf)}</bdi>.`;
+  const fields = html`${questionFields(context, open.person, { fault, sent })}
+${renderDecisions(context, open.person)}
+${renderBackground(context, open)}
+${content === undefined ? renderTypedText({ comment: sent?.comment }) : decisionFields(open, context, { fault, sent })}`;
   return toPage(
     status,
-    rejected === undefined ? title : `Not saved yet: ${title}`,
+    fault === undefined ? title : `Not saved yet: ${title}`,
     html`${letterhead(company)}<h1 dir="auto">${title}</h1>
 ${fault?.at === 'form' ? html`<p class="fault" role="alert">${fault.text}</p>` : NOTHING}
 ${isAsked ? html`<p class="done" role="status">Your question is on its way to <bdi>${questionRecipientName(context)}</bdi>. You get the answer by email.</p>` : NOTHING}
@@ -60,13 +64,9 @@ ${renderAnswerNotes(context, open)}
 ${renderFacts(context, open.step, content?.version)}
 ${content?.markup ?? html`<p class="fault">Baton can’t show the content right now, so you can’t decide yet. Try again later, or ask <bdi>${nameOf(actingRequester(approval))}</bdi>.</p>`}
 ${ownEarlierComment(context, open)}
-${portalNote(context, open)}
+${renderReply(context, open)}
 ${ownQuestions(context, open.person)}
-${questionForm(context, open.person, rejected)}
-${fault === undefined || content === undefined ? renderTypedText(sent) : NOTHING}
-${renderDecisions(context, open.person)}
-${renderBackground(context, open)}
-${content === undefined ? NOTHING : decisionForm(open, context, rejected)}
+${sharedForm(context, fields)}
 ${versionFooter(content)}`,
   );
 }
@@ -123,7 +123,7 @@ export function renderUsed(
     html`${letterhead(context.company)}<h1>${title}</h1>
 <p dir="auto"><strong>${subjectName(subjectFromOutside(approval))}</strong></p>
 ${fault === undefined ? NOTHING : html`<p class="fault" role="alert">${fault.text}</p>`}
-<p dir="auto">You ${decidedText(step.vote, decision)}${onBehalf} on ${mailTime(decision.at, deadlineZoneOf(approval, step))}. ${whatFollows(approval, step)}</p>
+<p dir="auto">You ${decidedText(step.vote, decision)}${onBehalf} on ${mailTime(decision.at, deadlineZoneOf(approval, step))}. ${whatFollows(approval, used)}</p>
 ${changedSince(approval)}
 ${renderFacts(context, step, decision.version)}
 ${renderTypedText(sent)}
@@ -134,12 +134,19 @@ ${knowsDecidedContent ? versionFooter({ digest: decision.basis, version: decisio
   );
 }
 
-function whatFollows(approval: Approval, step: Step): string {
+function whatFollows(approval: Approval, used: UsedLinkState): string {
+  if (approval.status === 'pending') return whatIsAwaited(approval, used);
   const voidReason = voidReasonOf(approval);
   if (voidReason !== undefined) return VOID_TEXT[voidReason];
   return approval.status === 'approved' && !approval.settled
-    ? `${outcomeLabelOf(approval)}, final as of ${mailTime(approval.finalAt, deadlineZoneOf(approval, step))}.`
+    ? `${outcomeLabelOf(approval)}, final as of ${mailTime(approval.finalAt, deadlineZoneOf(approval, used.step))}.`
     : AFTER[approval.status];
+}
+
+function whatIsAwaited(approval: PendingApproval, { step, person }: UsedLinkState): string {
+  const { task, people } = waitStateOf(approval);
+  if (task === 'resubmit' && step.status === 'returned') return ASKED_AGAIN_LATER;
+  return task === 'decide' && people.every((other) => other === person) ? STILL_OPEN : AWAITED[task];
 }
 
 const changedSince = (approval: Approval): Html =>

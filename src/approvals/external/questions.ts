@@ -11,7 +11,7 @@ import {
 import { customerOf, isForCustomer, publicWordsText } from '../core/customer';
 import { actingRequester } from '../core/steps/stand-in';
 import { deadlineZoneOf } from '../notify/words/due';
-import { faultAt, hiddenFields, PUBLIC_MARK, type RejectedForm } from './form';
+import { faultAt, renderTypedText, type UnsavedForm } from './form';
 import type { ExternalPageContext } from './layout';
 
 /** The part of the decision page where an external approver asks questions, and reads the answers. */
@@ -35,21 +35,22 @@ function renderQuestionAndAnswer({ approval, nameOf, comments }: ExternalPageCon
   return html`<div class="content">${renderMessage('You', question)}${answer}</div>`;
 }
 
-export function questionForm(context: ExternalPageContext, person: PersonId, rejected: RejectedForm | undefined): Html {
+export function questionFields(context: ExternalPageContext, person: PersonId, unsaved: UnsavedForm): Html {
   const requester = context.nameOf(actingRequester(context.approval));
   const left = questionsLeft(context.approval, person);
-  if (left <= 0) return html`<p class="hint">For more questions, contact <bdi>${requester}</bdi> directly.</p>`;
-  const { attributes, message } = faultAt('question', rejected);
-  return html`<details${rejected?.fault.at === 'question' ? html` open` : NOTHING}><summary>Ask <bdi>${questionRecipientName(context)}</bdi> a question</summary>
-<form method="post">
-${hiddenFields(context)}
+  const question = unsaved.sent?.question ?? '';
+  if (left <= 0)
+    return html`<p class="hint">For more questions, contact <bdi>${requester}</bdi> directly.</p>${renderTypedText({ question })}`;
+  const { attributes, message } = faultAt('question', unsaved);
+  const isUnfolded = unsaved.fault?.at === 'question' || question !== '';
+  return html`<details${isUnfolded ? html` open` : NOTHING}><summary>Ask <bdi>${questionRecipientName(context)}</bdi> a question</summary>
 <label for="question">Question</label>
 <p class="hint" id="question-hint">You get the answer by email. At most ${MAX_QUESTION_CHARS} characters. Questions left: ${left}.</p>${message}
 <textarea id="question" name="question" rows="3"${attributes}>
-${rejected?.sent.question ?? ''}</textarea>
-${isForCustomer(context.approval, 'ask') ? html`${PUBLIC_MARK}<p><strong>${publicWordsText(customerName(context))}</strong></p>` : NOTHING}
+${question}</textarea>
+${isForCustomer(context.approval, 'ask') ? html`<p><strong>${publicWordsText(customerName(context))}</strong></p>` : NOTHING}
 <div class="buttons"><button name="decision" value="ask">Send question</button></div>
-</form></details>`;
+</details>`;
 }
 
 export function customerName({ approval, nameOf }: ExternalPageContext): string | undefined {

@@ -122,7 +122,7 @@ function accountsIn(approval: Approval): readonly AccountId[] {
   const people = steps.flatMap(({ approvers }) => approvers.flatMap(peopleNamedForSeat));
   const answerers = [
     ...(approval.questions ?? []).map((question) => answererOf(approval, question)),
-    ...(approval.replies ?? []).flatMap(({ by, inPortal }) => (inPortal ? [by] : [])),
+    ...(approval.replies ?? []).map(({ by }) => by),
   ];
   return accountsAmong([
     ...new Set([requester, customerOf(approval) ?? requester, actingRequester(approval), ...answerers]),

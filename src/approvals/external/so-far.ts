@@ -3,7 +3,7 @@ import { type Html, html, NOTHING } from '../../base/shared/html';
 import { capitalizeUnnamedIn } from '../../messaging/blocks/unnamed';
 import { mailTime } from '../../messaging/templates/mail';
 import { formatPhrase } from '../../messaging/templates/phrase';
-import { ownEarlierRemark, portalNoteFor } from '../core/steps/remarks';
+import { ownEarlierRemark, replyForOutside } from '../core/steps/remarks';
 import { numberedNameOf } from '../core/table/labels';
 import { decidedText } from '../core/words';
 import { decisionsIn } from '../notify/messages/message';
@@ -12,7 +12,7 @@ import { deadlineZoneOf } from '../notify/words/due';
 import type { ExternalPageContext } from './layout';
 import type { OpenLinkState } from './link-state';
 
-/** What has happened so far, as the page behind a link shows it. It quotes only the reader and the customer. */
+/** What has happened so far, as the page behind a link shows it. It quotes only the reader and replies to them. */
 
 /** External approvers may be competitors, so they never see each other's addresses. */
 const namesShownTo =
@@ -50,9 +50,12 @@ export function ownEarlierComment({ approval, comments }: ExternalPageContext, {
   return text ? html`<h2>${heading}</h2><div class="content"><p dir="auto">${text}</p></div>` : NOTHING;
 }
 
-/** The note that the request's customer wrote in the service portal, if this step has one. */
-export function portalNote({ approval, nameOf, comments }: ExternalPageContext, { seat }: OpenLinkState): Html {
-  const note = portalNoteFor(approval, seat.index);
+/** The note with which this step was submitted again, if the reader may have it. */
+export function renderReply(
+  { approval, nameOf, comments }: ExternalPageContext,
+  { seat, person }: OpenLinkState,
+): Html {
+  const note = replyForOutside(approval, seat.index, person);
   return note === undefined
     ? NOTHING
     : html`<h2>Note from <bdi>${nameOf(note.by)}</bdi></h2><div class="content"><p dir="auto">${comments.get(note.sequence) ?? ''}</p></div>`;

@@ -2,6 +2,7 @@ import { isPassedByVote } from '../core/approval';
 import type { ApprovalRefusal } from '../core/command';
 import { MAX_QUESTION_CHARS } from '../core/commands/questions';
 import type { Approval, ApprovalOutcome, DecisionKind } from '../core/model';
+import type { AwaitedTask } from '../core/turns/wait-state';
 import { voidReasonOf } from '../core/verdict/verdict';
 import { BY_RULE, VOID_TEXT } from '../notify/words/status';
 import type { LinkState } from './link-state';
@@ -123,8 +124,23 @@ export function commentHint(needed: readonly DecisionKind[]): string {
   return `Required ${needed.map((kind) => TO_DO[kind]).join(' and ')}. ${limit}`;
 }
 
-export const AFTER: Record<Approval['status'], string> = {
-  pending: 'Others still need to decide.',
+export const STILL_OPEN = 'The approval is still open.';
+export const ASKED_AGAIN_LATER = 'The approval waits for the changes. You’ll be asked again once they are made.';
+const CONTENT_IS_NEW = 'The content has changed since, so the approval is on hold.';
+
+/** What an open approval waits for. A reader from outside doesn't learn what is wrong inside the company. */
+export const AWAITED: Record<AwaitedTask, string> = {
+  decide: 'Others still need to decide.',
+  'close-vote': 'The vote has yet to be closed.',
+  resubmit: 'The approval waits for changes that were requested in another step.',
+  'replace-outdated': CONTENT_IS_NEW,
+  'cancel-needless': CONTENT_IS_NEW,
+  answer: STILL_OPEN,
+  unblock: STILL_OPEN,
+  'lift-hold': STILL_OPEN,
+};
+
+export const AFTER: Record<ApprovalOutcome, string> = {
   approved: 'The approval is complete.',
   rejected: 'The approval is rejected.',
   expired: 'The approval has expired.',

@@ -32,7 +32,7 @@ export type KeptOfApproval = {
   subject: 'kind id key title url container containerId containerName';
   basis: KeptOfBasis;
   askedAgain: 'at from fromVersion';
-  replies: 'at sequence step by inPortal';
+  replies: 'at sequence step by inPortal answers';
   sharing: { _: 'isStopped'; scope: 'type projects spaces projectIds spaceIds' };
   fields: { changed: 'sequence' };
   unchecked: 'step part name because';

@@ -51,7 +51,13 @@ export const approvalAction = z.discriminatedUnion('type', [
   z.object({ type: z.enum(['archive', 'unarchive', 'delete']) }),
   z.object({ type: z.literal('cancel'), reason: optionalReason }),
   z.object({ type: z.literal('restart'), reason: optionalReason, editMark }),
-  z.object({ type: z.literal('resubmit'), step, comment: z.optional(reason), editMark }),
+  z.object({
+    type: z.literal('resubmit'),
+    step,
+    comment: z.optional(reason),
+    isShared: z.optional(z.literal(true)),
+    editMark,
+  }),
   z.object({ type: z.literal('remind'), step }),
   z.object({
     type: z.literal('reassign'),

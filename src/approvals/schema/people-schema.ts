@@ -88,8 +88,13 @@ export const enteredWithRequest = {
  * outcome. Asking again drops the `replies` of steps that have a decision. `cancellation` needs the status `cancelled`.
  */
 export const enteredLater = {
-  /** The notes entered with "Submit again", at most one per step. */
-  replies: optionalLazy(() => z.array(z.object({ step: index, by: account, ...textRef, inPortal: optionalTrue }))),
+  /**
+   * The notes entered with "Submit again", at most one per step. `answers` is the sequence of the request for changes,
+   * if the form said that its author reads the note even from outside.
+   */
+  replies: optionalLazy(() =>
+    z.array(z.object({ step: index, by: account, ...textRef, inPortal: optionalTrue, answers: z.optional(anyNumber) })),
+  ),
   /** Questions that approvers have asked the requester. */
   questions: z.optional(z.array(question)),
   /** In steps that approve at their deadline: the latest request whose link each external approver has opened. */

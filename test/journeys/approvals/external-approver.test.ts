@@ -237,6 +237,35 @@ it('audits the version that the page showed, even if the event for that version 
   expect(JSON.stringify(story.audited())).toContain(`"basis":"${basis}"`);
 });
 
+describe('the note of Submit again', () => {
+  const AUDITOR = 'auditor@audit.example';
+  const NOTE = 'The total is on line 3';
+
+  it.each([
+    [true, [SUPPLIER]],
+    [undefined, []],
+  ] as const)('with isShared: %s, reaches %j of the external approvers', async (isShared, readers) => {
+    const story = await openStory();
+    const asks = { type: 'external', emails: [SUPPLIER, AUDITOR] };
+    await story.define('Offer', [step([], { asks, allow: { requestChanges: true } })]);
+    await story.start('Offer', { place });
+    const lastMailTo = (address: string) => story.sandbox.mail.all().findLast(({ to }) => to.address === address);
+    for (const [address, comment] of [
+      [AUDITOR, 'Done'],
+      [SUPPLIER, NOTE],
+    ] as const) {
+      await submit(story, linkIn(lastMailTo(address)), { decision: 'request-changes', comment: 'Add the total' });
+      accepted(await story.act('ada', { type: 'resubmit', step: 0, comment, isShared }, place));
+      await story.settle(10);
+    }
+
+    const mails = [SUPPLIER, AUDITOR].map(lastMailTo);
+    const pages = await Promise.all(mails.map(async (mail) => (await visit(story, linkIn(mail))).html));
+    for (const texts of [pages])
+      expect([SUPPLIER, AUDITOR].filter((_, index) => texts[index]?.includes(NOTE))).toEqual(readers);
+  });
+});
+
 describe('a question', () => {
   const ask = (story: Story, question: string) => submit(story, linkTo(story), { decision: 'ask', question });
 

@@ -19,7 +19,7 @@ import { withRoundFields } from '../steps/last-round';
 import { withoutExcluded } from '../steps/merge-approvers';
 import { askNow } from '../steps/round';
 import { unapprovedEditorsOf } from '../steps/stand-in';
-import { LOOKUP_DUE } from '../steps/steps';
+import { changeRequestIn, LOOKUP_DUE } from '../steps/steps';
 import {
   type ApprovalCommandTime,
   type ApprovalTransition,
@@ -67,7 +67,8 @@ export function resubmit(
     comment,
     inPortal,
   };
-  const reply = comment === undefined ? undefined : { step: index, by: by.id, at, sequence, inPortal };
+  const answers = sharedAnswerTo(step, command);
+  const reply = comment === undefined ? undefined : { step: index, by: by.id, at, sequence, inPortal, answers };
   // Edits that the policy ignored are not recorded until the step is resubmitted.
   const changedFrom = seen.digest === currentContent(approval).digest ? approval.changedFrom : sequence;
   const changes = withQuotes(approval, seen, changesBetween(approval.basis, seen));
@@ -78,6 +79,10 @@ export function resubmit(
     : restartReturnedStep(approval, step, resubmission);
   return ok({ next, events: [event, ...events] });
 }
+
+/** The request for changes whose author may read the note from outside. */
+const sharedAnswerTo = (step: ReturnedStep, { isShared }: { readonly isShared?: true }): number | undefined =>
+  isShared && changeRequestIn(step)?.decision.sequence;
 
 const withSeenEditsVouched = (
   approval: PendingApproval,

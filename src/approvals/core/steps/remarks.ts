@@ -99,7 +99,18 @@ export const keyOfEarlierComment = (sequence: number): number => -sequence;
 export const hasRejections = (approval: Approval): boolean =>
   (approval.status === 'pending' && approval.listing?.rejected !== undefined) || rejectionsIn(approval).length > 0;
 
-/** The customer's note from "Submit again". Its form says that the approver reads it, so outside readers get it too. */
+/**
+ * The note from "Submit again" that a reader from outside gets, because its form said so: the customer's, or the answer
+ * to their own request for changes.
+ */
+export function replyForOutside(approval: Approval, index: number, reader: PersonId): RemarkRef | undefined {
+  const reply = approval.replies?.find(({ step }) => step === index);
+  if (reply === undefined || reply.inPortal) return reply;
+  const own = ownEarlierRemark(approval, index, reader);
+  return own !== undefined && own.sequence === reply.answers ? reply : undefined;
+}
+
+/** The customer's note from "Submit again". */
 export const portalNoteFor = ({ replies = [] }: Approval, index: number): RemarkRef | undefined =>
   replies.find(({ step, inPortal }) => inPortal && step === index);
 

@@ -6,7 +6,7 @@ import { splitAtPeople } from '../../../site/subjects/core/person-token';
 import { internalQuestionsOf } from '../../core/commands/questions';
 import { earlierBaselineFor } from '../../core/content/baselines';
 import type { Approval } from '../../core/model';
-import { hasRejections, hasRemarks, ownEarlierRemark, portalNoteFor, remarksBefore } from '../../core/steps/remarks';
+import { hasRejections, hasRemarks, ownEarlierRemark, remarksBefore, replyForOutside } from '../../core/steps/remarks';
 import { readerSeat } from '../../core/steps/seat';
 import { type ApprovalCard, cardOf } from '../card';
 import { comparedParts } from '../words/compared';
@@ -22,7 +22,7 @@ export function showsRemarks(approval: Approval, row: Pick<Notification, 'recipi
   const { recipient, step } = row;
   if (approval.status !== 'pending' || recipient === undefined) return false;
   if (!readsFromOutside(row)) return hasRemarks(approval, step);
-  return portalNoteFor(approval, step) !== undefined || ownEarlierRemark(approval, step, recipient) !== undefined;
+  return (replyForOutside(approval, step, recipient) ?? ownEarlierRemark(approval, step, recipient)) !== undefined;
 }
 
 /**

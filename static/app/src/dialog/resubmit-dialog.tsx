@@ -22,7 +22,11 @@ export function ResubmitDialog({
   const [comment, setComment] = useState('');
   const mutation = useApprovalMutation(close);
   const send = (): void =>
-    mutation.mutate({ call: 'approvals/act', approvalId, action: { type: 'resubmit', step, comment, editMark } });
+    mutation.mutate({
+      call: 'approvals/act',
+      approvalId,
+      action: { type: 'resubmit', step, comment, isShared: true, editMark },
+    });
   return (
     <DialogForm
       title={texts.title(subjectTitle)}

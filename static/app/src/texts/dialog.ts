@@ -51,7 +51,8 @@ export const dialogTexts = {
   resubmit: {
     title: (subject?: string) => (subject ? `Submit “${subject}” again?` : 'Submit again?'),
     note: 'Note (optional)',
-    noteHint: 'Tell the approvers what you changed. Channels and external approvers don’t see the note.',
+    noteHint:
+      'Tell the approvers what you changed. An external approver reads the note only if they requested the changes. Channels don’t see it.',
   },
 
   closeVote: {
