@@ -109,7 +109,7 @@ describe('a request about a page', () => {
     await story.editPage(place.id, cleo.accountId, { text: TEXT });
 
     expect(linesTo('ada').slice(0, 2)).toEqual([
-      'No action needed: Secret policy',
+      'Page restored: Secret policy',
       expect.stringContaining('select Request approval'),
     ]);
     expect((await story.approval('ada', place)).state).toBe('cancelled');

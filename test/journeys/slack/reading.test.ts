@@ -269,7 +269,10 @@ describe.each([
     await edited({ onChange: 'mark' });
 
     expect(await press('approve')).toContain(UNSAVED);
-    expect([shown(), choicesOf(story.modal('ben'))]).toEqual([expect.stringContaining('Ada Brook can restart'), []]);
+    expect([shown(), choicesOf(story.modal('ben'))]).toEqual([
+      expect.stringContaining('Ada Brook can request approval again'),
+      [],
+    ]);
   });
 
   it('returns to the changes instead of the next part', async () => {

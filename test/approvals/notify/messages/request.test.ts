@@ -238,7 +238,7 @@ describe('a message', () => {
       { round: 1 },
     ],
     ['Changed since the request. The summary changed from', made(watching('tell'), edit)],
-    ['The summary changed. Rita can restart', made(marked, edit)],
+    ['The summary changed. Rita can request approval again', made(marked, edit)],
     ['Waiting for Cleo. Change approval. 1 of 2 approvals. Decided', made(both, decision(BEN))],
     ['Cleo abstained', made(both, decision(CLEO, 'abstain'))],
     ['A colleague approved', made(both, decision(CLEO)), { people: new Map() }],
