@@ -91,7 +91,7 @@ export const NOTICE_ENTRIES = {
     reader: 'External approver',
     variables: [...COMMON, 'question', 'answer', 'mayDecide'],
     label: 'Question answered',
-    body: 'You asked: “{{question}}”\n{{requester}}: “{{answer}}”\nOpen the approval to read the whole answer{{#mayDecide}} and decide{{/mayDecide}}.',
+    body: 'You asked: “{{question}}”\n{{requester}}: “{{answer}}”{{#mayDecide}}\nOpen the approval to decide.{{/mayDecide}}',
     example: { ...OPEN, reader: 'external' },
   },
   'answer-colleague': {

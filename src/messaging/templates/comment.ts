@@ -83,7 +83,7 @@ function mergeTextNodes(nodes: readonly AdfInline[]): readonly AdfInline[] {
 export const renderMention = (content: MessageContent, reading: ReaderContext): string =>
   [
     ...compose(content, reading, 'comment').changed.sections.map(({ heading }) => `${heading}.`),
-    ...compose(content, reading, 'comment')
+    ...compose(content, reading, 'comment', { isCompact: true })
       .body.filter((line) => line.length > 0)
       .map((line) => toText(line, plainFormat(reading.people, timeFor(reading)))),
   ].join(' ');

@@ -1,5 +1,6 @@
 import type { ShownFiles } from '../../base/shared/attachments/shown-files';
 import type { PersonId } from '../../base/shared/brand';
+import { oneLine } from '../../clients/mail/text';
 import type { People } from '../../site/people/core/model';
 import { headingOnly } from '../../site/subjects/core/comparison/change-section';
 import type { Subject } from '../../site/subjects/core/model';
@@ -10,12 +11,12 @@ import { type CustomText, customTextIn, type Wording } from '../core/wording';
 import { fileLines } from './attachments';
 import { hasLabel, type Statement } from './catalog';
 import { changePhrases } from './changes';
-import { fillBody, fillLabel, type Line, partsOf } from './fill';
+import { fillBody, fillLabel, type Line, partsOf, quoteTypedLines } from './fill';
 import { listIn, partIn, replacePersonPlaceholders, UNNAMED } from './language';
 import { type Phrase, type PhrasePart, phrase } from './phrase';
-import { type Review, remarkLine, reviewLines, type SubjectChangeNote } from './review';
+import { type Review, remarkLines, reviewLines, type SubjectChangeNote } from './review';
 import { type FieldValues, fieldEntries, SUBJECT_VARIABLES } from './subject-variables';
-import { fullNameOf, shortComment, type VariableValue } from './variables';
+import { fullNameOf, shortComment, type VariableValue, wholeWords } from './variables';
 import { type MessageSurface, type MessageVisibility, visibilityFor } from './visibility';
 
 /**
@@ -28,7 +29,7 @@ export type LabeledFact = {
   readonly label: Phrase;
   readonly value: Phrase;
   /** `source` stands below the quote, as in "Cleo Dale rejected". */
-  readonly comment?: { readonly text: string; readonly source: Phrase };
+  readonly comment?: { readonly text: string; readonly source: Phrase; readonly isWhole?: boolean };
   /** Set if the default text has this fact, so that only a site's own text needs it. */
   readonly isInDefaultText?: boolean;
 };
@@ -70,6 +71,8 @@ export type MessageContent = Statement & {
     /** Replaces `text` below the default heading, which it would repeat. */
     readonly briefText?: Phrase;
     readonly comment?: string;
+    /** The comment isn't shortened, and keeps its lines. */
+    readonly isWhole?: boolean;
   }[];
 };
 
@@ -107,6 +110,7 @@ export type ComposedMessage = {
   readonly fields: Review['fields'];
   readonly list: NonNullable<MessageContent['list']>;
   readonly facts: readonly Phrase[];
+  /** A comment can have several lines, which `quoteTypedLines` sets apart. */
   readonly details: readonly Phrase[];
 };
 
@@ -118,7 +122,13 @@ export const customTextFor = (
   wording: Wording | undefined,
 ): CustomText | undefined => customTextIn(wording, template, isAboutPages);
 
-export function compose(content: MessageContent, reading: ComposeContext, surface: MessageSurface): ComposedMessage {
+/** `isCompact` is for a place that can't show a quote. There, a person's words have one line, and a comment is short. */
+export function compose(
+  content: MessageContent,
+  reading: ComposeContext,
+  surface: MessageSurface,
+  { isCompact = false } = {},
+): ComposedMessage {
   const { row, wording, commentsInChannels } = reading;
   const { template, notes = [], quotes = [], excerpt = '', list = [], facts = [], details = [] } = content;
   const custom = customTextFor(content, wording);
@@ -134,10 +144,14 @@ export function compose(content: MessageContent, reading: ComposeContext, surfac
     return translateValues(visible, reading, language, isRichText);
   }
 
-  const bodyLines = bodyOf(content, body, (values) => valuesForReader(values, { isRichText: surface === 'slack' }));
+  const bodyLines = bodyOf(content, body, (values) =>
+    valuesForReader(isCompact ? compactValues(template, values) : values, { isRichText: surface === 'slack' }),
+  );
   const hasCustomBody = body !== template.body;
   const labeled = (content.labeled ?? []).filter(({ isInDefaultText }) => !isInDefaultText || hasCustomBody);
-  const title = hasLabel(template) ? fillLabel(label, valuesForReader(content.values, { isRichText: false })) : [];
+  const title = hasLabel(template)
+    ? fillLabel(label, valuesForReader(compactValues(template, content.values), { isRichText: false }))
+    : [];
   const name = nameOf({ ...content, about: omitsSubjectName(about, visibility, language) ? '' : about });
   const { leadingRemarks, review, fields } = reviewOf(content, visibility);
   const shownExcerpt = visibility.content ? excerpt.trim() : '';
@@ -151,8 +165,8 @@ export function compose(content: MessageContent, reading: ComposeContext, surfac
     changed: visibleChanges(content, visibility),
     body: [
       ...bodyLines,
-      ...(content.followedBy ? compose(content.followedBy, reading, surface).body : []),
-      ...notes.map((note) => maskAddresses(note).map((part) => ({ part }))),
+      ...(content.followedBy ? compose(content.followedBy, reading, surface, { isCompact }).body : []),
+      ...notes.flatMap((note) => quoteTypedLines(maskAddresses(note).map((part) => ({ part })))),
       ...(visibility.quotes ? quotes : []).map(
         (quote): Line => maskAddresses(quote).map((part) => ({ part, block: 'quote' })),
       ),
@@ -163,11 +177,24 @@ export function compose(content: MessageContent, reading: ComposeContext, surfac
     fields,
     list,
     facts: facts.map((fact) => maskAddresses(phrase`${fact}`)).filter((fact) => fact.length > 0),
-    details: details.map(({ text, briefText = text, comment }) => {
+    details: details.map(({ text, briefText = text, comment, isWhole }) => {
       const line = label === template.label ? briefText : text;
-      return maskAddresses(comment && visibility.comment ? phrase`${line}: “${shortComment(comment)}”` : line);
+      if (!comment || !visibility.comment) return maskAddresses(line);
+      return maskAddresses(phrase`${line}: “${commentText(comment, isWhole && !isCompact)}”`);
     }),
   };
+}
+
+const commentText = (comment: string, isWhole = false): string =>
+  isWhole ? wholeWords(comment) : shortComment(comment);
+
+function compactValues({ variables }: Statement['template'], values: Statement['values']): Statement['values'] {
+  const entries = Object.entries(values).map(([name, value]): [string, VariableValue] => {
+    if (!variables[name]?.isTyped) return [name, value];
+    const compact = variables[name].reveals === 'comment' ? shortComment : oneLine;
+    return [name, value?.map((part) => (typeof part === 'string' ? compact(part) : part))];
+  });
+  return Object.fromEntries(entries);
 }
 
 /** Without a label, the excerpt would read as part of the comment or answer above it. */
@@ -192,9 +219,12 @@ function bodyOf(
   body: string,
   forReader: (values: MessageContent['values']) => Values,
 ): readonly Line[] {
-  const fillDefault = () => fillBody(template.body, forReader({ ...values, ...briefValues }));
+  const typed = Object.entries(values).flatMap(([name, value = []]) =>
+    template.variables[name]?.isTyped ? value : [],
+  );
+  const fillDefault = () => fillBody(template.body, forReader({ ...values, ...briefValues }), typed);
   if (body === template.body) return fillDefault();
-  const lines = fillBody(body, forReader(values));
+  const lines = fillBody(body, forReader(values), typed);
   // Fall back to the default if a reply or comment turns out empty, because products reject an empty body.
   return lines.length > 0 || hasLabel(template) ? lines : fillDefault();
 }
@@ -267,7 +297,7 @@ function reviewOf(
   if (!quotes || review === undefined) return { leadingRemarks: [], review: [], fields: [] };
   const { remarks, fields } = review;
   if (!changed?.followsRemarks) return { leadingRemarks: [], review: reviewLines(review), fields };
-  return { leadingRemarks: remarks.map(remarkLine), review: reviewLines({ ...review, remarks: [] }), fields };
+  return { leadingRemarks: remarks.flatMap(remarkLines), review: reviewLines({ ...review, remarks: [] }), fields };
 }
 
 const headlineOf = (title: Phrase, name: string): Phrase =>
@@ -290,7 +320,7 @@ const visibleLabeledFacts = (
       value: maskAddresses(value),
       comment:
         comment && showsComments
-          ? { text: shortComment(comment.text), source: maskAddresses(comment.source) }
+          ? { text: commentText(comment.text, comment.isWhole), source: maskAddresses(comment.source) }
           : undefined,
     }));
 

@@ -83,13 +83,20 @@ export function fillLabel(source: string, values: Values): Phrase {
   return partsOf(runsOf(markup.replaceAll(BLANK, '')).flatMap(fill)).filter((part) => part !== '');
 }
 
-/** Leaves out lines that turn out empty, and keeps one blank line between paragraphs. */
-export function fillBody(source: string, values: Values): readonly Line[] {
+/**
+ * Leaves out lines that turn out empty, and keeps one blank line between paragraphs. `typed` are the values that keep
+ * their lines.
+ */
+export function fillBody(source: string, values: Values, typed: Phrase): readonly Line[] {
   const { markup, fill } = outlineOf(source, values);
   const lines = parseMarkup(markup).flatMap((runs) => {
     const line = runs.flatMap(fill);
     const isBlank = runs.every(({ text }) => text === '');
-    return isBlank ? [line] : splitAtNewlines(line).filter(hasText).map(tidyLine);
+    if (isBlank) return [line];
+    return splitAtNewlines(line)
+      .flatMap((each) => quoteTypedLines(each, typed))
+      .filter(hasText)
+      .map(tidyLine);
   });
   const trimmed = lines.slice(lines.findIndex(hasText), lines.findLastIndex(hasText) + 1);
   return trimmed.filter((line, index) => {
@@ -103,6 +110,31 @@ function splitAtNewlines(line: Line): readonly Line[] {
   const at = line.findIndex(({ part }) => part === '\n');
   return at < 0 ? [line] : [line.slice(0, at), ...splitAtNewlines(line.slice(at + 1))];
 }
+
+const OPENING_MARK = /["“„«»‘「]\s*$/;
+const CLOSING_MARK = /^\s*["”“»«’」][.,。]?/;
+
+/**
+ * Sets typed words of several lines apart as a quote, so that none of them passes for a line that Baton wrote. The quote
+ * replaces the quotation marks around them. A link's label can't have several lines.
+ */
+export function quoteTypedLines(line: Line, typed: Phrase = partsOf(line)): readonly Line[] {
+  const at = line.findIndex(
+    ({ part, url }) => typeof part === 'string' && part.includes('\n') && url === undefined && typed.includes(part),
+  );
+  const span = line[at];
+  if (typeof span?.part !== 'string') return [line];
+  const quote = span.part.split('\n').map((part): Line => [{ ...span, part, block: span.block ?? 'quote' }]);
+  const [before, after] = [line.slice(0, at), line.slice(at + 1)];
+  const opening = withoutMark(before, before.findLastIndex(isVisible), OPENING_MARK);
+  const closing = withoutMark(after, after.findIndex(isVisible), CLOSING_MARK);
+  return [opening, ...quote, ...quoteTypedLines(closing, typed)].filter(hasText);
+}
+
+const withoutMark = (line: Line, at: number, mark: RegExp): Line =>
+  line.map((span, index) =>
+    index === at && typeof span.part === 'string' ? { ...span, part: span.part.replace(mark, '') } : span,
+  );
 
 const isVisible = ({ part }: TextSpan): boolean => typeof part !== 'string' || part.trim() !== '';
 const hasText = (line: Line): boolean => line.some(isVisible);

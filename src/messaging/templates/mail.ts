@@ -6,7 +6,7 @@ import { oneLine } from '../../clients/mail/text';
 import { changeLines } from './changes';
 import { companyFromUrl } from './company';
 import { compose, type MessageContent, type ReaderContext } from './content';
-import type { Line } from './fill';
+import { type Line, paragraphsOf, partsOf, quoteTypedLines } from './fill';
 import { bodyAsHtml, bodyAsText } from './mail-body';
 import {
   button,
@@ -68,12 +68,12 @@ export function renderMail(
       { text: bodyAsText(review, format), html: html`${bodyAsHtml(review, format)}` },
       quote(excerpt.split('\n').map(oneLine).filter(Boolean)),
       { text: bodyAsText(files, format), html: html`${bodyAsHtml(files, format)}` },
-      ...labeled.flatMap(({ comment }) => (comment ? [quote([comment.text], lineOf(comment.source))] : [])),
+      ...labeled.flatMap(({ comment }) => (comment ? [quote(comment.text.split('\n'), lineOf(comment.source))] : [])),
       linkList(
         list.map(({ subject: item, note }) => ({ text: oneLine(fullNameOf(item)), url: item.url, note: lineOf(note) })),
       ),
       factTable(labeled.map(({ label, value }) => ({ label: lineOf(label), value: lineOf(value) }))),
-      plainLines([...facts, ...details].map(lineOf)),
+      ...linesWithQuotes([...facts, ...details], lineOf),
       ...(extras.parts ?? []),
       ...(link === undefined ? [] : [button(link)]),
       smallPrint(extras.hint === undefined ? [] : [lineOf(extras.hint)]),
@@ -81,6 +81,14 @@ export function renderMail(
     footer: { text: extras.why ?? 'Baton sent this email.', link: settingsLink(reading, siteUrl) },
   });
   return { ...mail, senderName: extras.senderName };
+}
+
+/** Plain lines, which a comment of several lines interrupts as a quote. */
+function linesWithQuotes(phrases: readonly Phrase[], lineOf: (parts: Phrase) => string): readonly MailPart[] {
+  const lines = phrases.flatMap((parts) => quoteTypedLines(parts.map((part) => ({ part }))));
+  return paragraphsOf(lines).map(({ block, lines: grouped }) =>
+    (block === 'quote' ? quote : plainLines)(grouped.map(partsOf).map(lineOf)),
+  );
 }
 
 /** The subject line and the template's text, without the frame. */

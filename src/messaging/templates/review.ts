@@ -1,9 +1,9 @@
 import type { Instant } from '../../base/shared/brand';
 import { oneLine } from '../../clients/mail/text';
 import type { ChangeSection } from '../../site/subjects/core/comparison/change-section';
-import type { Line, TextSpan } from './fill';
+import { type Line, quoteTypedLines, type TextSpan } from './fill';
 import { type Phrase, phrase } from './phrase';
-import { shortComment } from './variables';
+import { shortComment, wholeWords } from './variables';
 
 type Labeled<T> = { readonly label: Phrase; readonly value: T };
 
@@ -20,7 +20,7 @@ export type Review = {
     /** Without a value, this is a sentence. */
     readonly label: Phrase;
     readonly value?: string;
-    /** The value isn't shortened. */
+    /** The value isn't shortened, and keeps its lines. */
     readonly isWhole?: boolean;
     /** The value is no one's words, and so gets no quotation marks. */
     readonly isFact?: boolean;
@@ -60,11 +60,14 @@ export function reviewLines(review: Review): readonly Line[] {
     .split(/\r\n?|\n/)
     .filter((line) => line.trim() !== '')
     .map((line, index) => (index === 0 ? labeledLine(datedNoteLabel(review), line) : toLine([line])));
-  return [...noteLines, ...remarks.map(remarkLine)];
+  return [...noteLines, ...remarks.flatMap(remarkLines)];
 }
 
-export function remarkLine({ label, value, isWhole, isFact }: Review['remarks'][number]): Line {
-  if (value === undefined) return toLine(label);
-  if (isFact) return labeledLine(label, oneLine(value));
-  return labeledLine(label, isWhole ? `“${oneLine(value)}”` : shortened(value));
+export function remarkLines({ label, value, isWhole, isFact }: Review['remarks'][number]): readonly Line[] {
+  if (value === undefined) return [toLine(label)];
+  if (isFact) return [labeledLine(label, oneLine(value))];
+  if (!isWhole) return [labeledLine(label, shortened(value))];
+  const words = wholeWords(value);
+  if (!words.includes('\n')) return [labeledLine(label, `“${words}”`)];
+  return quoteTypedLines([...labeledLine(label, ''), { part: words }]);
 }

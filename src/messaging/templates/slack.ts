@@ -1,4 +1,4 @@
-import type { KnownBlock, RichTextBlock, TextObject } from '@slack/types';
+import type { KnownBlock, RichTextBlock, RichTextSection, TextObject } from '@slack/types';
 import { toPersonId } from '../../base/shared/brand';
 import { inChunks } from '../../base/shared/parallel';
 import { formatUtc } from '../../base/time/instant';
@@ -12,7 +12,7 @@ import { type MessageDraft, renderMessage, shareOf } from '../blocks/render';
 import { MAX_FILES_CHARS } from './attachments';
 import { changeLines, changePhrases, MAX_CHANGE_CHARS } from './changes';
 import { type ComposedMessage, compose, type MessageContent, type ReaderContext } from './content';
-import { type Line, partsOf } from './fill';
+import { type Line, partsOf, quoteTypedLines } from './fill';
 import { formatPhrase, joinPhrases, nameIn, type Phrase, phrase, plainFormat } from './phrase';
 import { lengthOf, richTextOf, sectionOf } from './rich-text';
 
@@ -145,8 +145,23 @@ function listElements({ list, details }: ComposedMessage, people: People): RichT
   });
   const lengths = details.map((detail) => lengthOf(unstyled(detail), people));
   const maxCharsPerDetail = shareOf(lengths, MAX_CHARS.details);
-  const elements = [...items, ...details.map((detail) => sectionOf(unstyled(detail), people, maxCharsPerDetail))];
-  return elements.length === 0 ? [] : [{ type: 'rich_text_list', style: 'bullet', elements }];
+  const elements: RichTextBlock['elements'] = [];
+  function addBullet(section: RichTextSection): void {
+    const last = elements.at(-1);
+    if (last?.type === 'rich_text_list') last.elements.push(section);
+    else elements.push({ type: 'rich_text_list', style: 'bullet', elements: [section] });
+  }
+
+  items.forEach(addBullet);
+  for (const detail of details) {
+    // A bullet can't hold a quote, so a quote interrupts the list.
+    const [line = [], ...quote] = quoteTypedLines(unstyled(detail));
+    addBullet(sectionOf(line, people, maxCharsPerDetail));
+    const words = unstyled([quote.flatMap(partsOf).join('\n')]);
+    const quoted = sectionOf(words, people, maxCharsPerDetail - lengthOf(line, people));
+    if (quoted.elements.length > 0) elements.push({ ...quoted, type: 'rich_text_quote' });
+  }
+  return elements;
 }
 
 /** Slack shows a section's fields in two columns. */

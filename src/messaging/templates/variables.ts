@@ -2,7 +2,7 @@ import type { Instant, PersonId } from '../../base/shared/brand';
 import { listParts } from '../../base/shared/format';
 import { oneLine } from '../../clients/mail/text';
 import type { Subject } from '../../site/subjects/core/model';
-import { clip } from '../blocks/limits';
+import { clip, stripInvisible } from '../blocks/limits';
 import { type Phrase, phrase } from './phrase';
 
 /** Undefined or empty if there is nothing to say; then a section such as `{{#due}}…{{/due}}` is left out. */
@@ -18,6 +18,8 @@ export type Variable<T = never> = {
    * subject, and in channels unless the site allows it.
    */
   readonly reveals?: 'content' | 'comment';
+  /** The value is a person's words, which a message's body shows whole, with their lines. */
+  readonly isTyped?: boolean;
   /** The value contains Baton's own wording, which stays in English even if the text is in another language. */
   readonly isEnglish?: boolean;
   /** The value lists people or quoted names, joined in the text's language. */
@@ -31,6 +33,10 @@ const MAX_LISTED = 3;
 const COMMENT_CHARS = 300;
 
 export const shortComment = (comment: string): string => clip(oneLine(comment), COMMENT_CHARS);
+
+/** A person's words as one string, without blank lines. */
+export const wholeWords = (typed: string): string =>
+  stripInvisible(typed).split('\n').map(oneLine).filter(Boolean).join('\n');
 
 /** A person, or a phrase such as "you" that replaces their name. */
 type PersonOrPhrase = PersonId | Phrase;
@@ -50,6 +56,14 @@ const text = (description: string, example: string): Variable<string | Phrase> =
   description,
   example: [example],
   toPhrase: (value) => phrase`${value}`,
+});
+
+const words = (description: string, example: string): Variable<string> => ({
+  description,
+  example: [example],
+  reveals: 'content',
+  isTyped: true,
+  toPhrase: (value) => phrase`${wholeWords(value)}`,
 });
 
 export const variable = {
@@ -75,12 +89,12 @@ export const variable = {
     ...text(description, example),
     reveals: 'content',
   }),
+  /** What a person typed about the subject, such as a question. */
+  words,
   /** The comment that a person added to a decision. */
   comment: (description: string, example: string): Variable<string> => ({
-    description,
-    example: [example],
+    ...words(description, example),
     reveals: 'comment',
-    toPhrase: (value) => phrase`${shortComment(value)}`,
   }),
   person: (description: string, example: string): Variable<PersonOrPhrase> => ({
     description,

@@ -16,7 +16,7 @@ import { closingVersionOf } from '../../core/content/page-versions';
 import { stepOverdueSince } from '../../core/deadlines/overdue';
 import { isDirect } from '../../core/direct';
 import type { Approval, Step } from '../../core/model';
-import type { DecidedApprover } from '../../core/steps/steps';
+import { type DecidedApprover, isObjection } from '../../core/steps/steps';
 import { voidReasonOf } from '../../core/verdict/verdict';
 import { DECIDED, decidedText } from '../../core/words';
 import { type ApprovalCard, formerHolderOf } from '../card';
@@ -245,6 +245,7 @@ export function decisionLines(
     return {
       text: phrase`${prefix}${decisionPhrase(entry, row.recipient)} (${{ at: entry.decision.at }})`,
       comment: comments?.get(entry.decision.sequence),
+      isWhole: isObjection(entry.step, entry.decision),
     };
   });
   if (overflow.some(({ step }) => step.status === 'open'))

@@ -47,6 +47,7 @@ export function closedLine(
     { ...message, facts: message.facts?.slice(1) },
     context,
     'slack',
+    { isCompact: true },
   );
   const version = pageFactsOf({ version: message.page?.version }).map((text) => [text]);
   const smallPrint = joinPhrases([...version, ...facts], ' · ');
