@@ -3,7 +3,7 @@ import type { Answer, ApprovalView, SubjectView } from '../../src/app/contract';
 import { peopleIn, peopleInDryRun, withApproval, withoutApproval } from '../../static/app/src/approval/approvals';
 import { decisionBy, findTurn } from '../../static/app/src/approval/turns';
 import { toDone } from '../../static/app/src/inbox/followed';
-import { arrangeCards } from '../../static/app/src/panel/card-order';
+import { arrangeCards, earlierSummary } from '../../static/app/src/panel/card-order';
 import { approvalTexts } from '../../static/app/src/texts/approval';
 import { nameInDecision } from '../../static/app/src/texts/approval-names';
 import { dialogTexts } from '../../static/app/src/texts/dialog';
@@ -139,4 +139,12 @@ it.each([
     approvalTexts.done.reject(view),
     dialogTexts.confirm.delete.title(view),
   ]).toEqual(expected);
+});
+
+it.each<[string, readonly ApprovalView['state'][]]>([
+  ['1 rejection', ['rejected']],
+  ['2 undecided requests', ['expired', 'cancelled']],
+  ['2 approvals, 1 rejection', ['rejected', 'approved', 'approved']],
+])('sums up the earlier cards as “%s”', (summary, states) => {
+  expect(earlierSummary(states.map((state) => ({ state })))).toBe(summary);
 });

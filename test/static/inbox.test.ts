@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { InboxEntry } from '../../src/app/contract';
-import { type InboxFilter, matches } from '../../static/app/src/inbox/item';
+import { type InboxFilter, matches, nameOfItem } from '../../static/app/src/inbox/item';
 import {
   groupOf,
   isSelectable,
@@ -90,4 +90,20 @@ it.each<[string, boolean, TimedResult | undefined, number, string | undefined]>(
   ],
 ])('a task %s', (_name, isListed, result, askedAt, label) => {
   expect(outcomeOf(isListed, result, askedAt)?.badge?.label).toBe(label);
+});
+
+it.each<[string, InboxEntry['task']]>([
+  ['Zoë', decide],
+  ['an admin', { type: 'close-vote', tied: [] }],
+])('sends a reader without access to %s', (whom, task) => {
+  const row = tasksOf(entry('a page', { isHidden: true, task })).at(-1);
+  expect(row?.facts).toContain(`Ask ${whom} for access, then select Refresh.`);
+});
+
+it('doesn’t call a hidden page a page twice', () => {
+  const rows = tasksOf(entry('Policy'), entry('a page you can’t open', { isHidden: true }));
+  expect(rows.map(nameOfItem).slice(1)).toEqual([
+    ['Page', 'Policy'],
+    ['', 'A page you can’t open'],
+  ]);
 });

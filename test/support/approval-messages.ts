@@ -101,6 +101,7 @@ const textsOf = (approval: Approval, shown: Shown): Texts =>
     definitions: { find: async () => undefined },
     loadAddedLabels: async () => [],
     loadPortalReply: async () => undefined,
+    loadUndone: async () => [],
     loadComments: async () => commentsOf(approval, shown),
     buildDecisionLink: async () => ({ url: DECISION_PAGE, until: START }),
     approvalsOf: async () => [],

@@ -1,4 +1,4 @@
-import type { ApprovalId, PersonId } from '../../base/shared/brand';
+import type { ApprovalId, Instant, PersonId } from '../../base/shared/brand';
 import { lazily } from '../../base/shared/lazily';
 import type { AdfDocument } from '../../clients/atlassian/adf';
 import type { SlackBehavior } from '../../messaging/core/delivery';
@@ -43,7 +43,7 @@ import { outcomeComment } from './messages/outcome-comment';
 import { requestMessage } from './messages/request';
 import { showsRemarks } from './messages/review';
 import { replaceIfShelved } from './messages/shelved';
-import { threadReply } from './messages/thread';
+import { threadReply, undoTimeOf } from './messages/thread';
 import { voidNote } from './messages/void-comment';
 import { newsMessage } from './news/message';
 import { noticeMessage } from './notice-message';
@@ -75,6 +75,7 @@ type Deps = {
   /** Loads the comment texts, keyed by the sequence number of their decision or question. */
   loadComments: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
   loadPortalReply: (id: ApprovalId, sequence: number) => Promise<PortalReply | undefined>;
+  loadUndone: (id: ApprovalId, step: number, at: Instant) => Promise<readonly PersonId[]>;
   /** The link to an external approver's decision page. */
   buildDecisionLink: (about: { approval: Approval; row: Notification }, recipient: PersonId) => Promise<PersonalLink>;
   definitions: Pick<Definitions, 'find'>;
@@ -234,6 +235,7 @@ async function prepareMessage(
   const remarks = showsRemarks(approval, row) ? await loadCommentsOnce() : undefined;
   const fieldNames = row.recipient !== undefined && needsFieldNames(approval) ? await deps.loadFieldNames() : undefined;
   const { link, company } = await buildExternalOptions(rendering, row);
+  const undoneAt = undoTimeOf(approval, row);
   const source = {
     approval: view,
     row,
@@ -243,6 +245,7 @@ async function prepareMessage(
     addedLabels: ownTopicOf(row) === 'cannot-check' ? await deps.loadAddedLabels(approval) : undefined,
     unreached: announcesOutcome(row) && !row.hidden ? await deps.loadUnreached() : undefined,
     isEmail,
+    undone: undoneAt === undefined ? undefined : await deps.loadUndone(approval.id, row.step, undoneAt),
     isTitlesOnly: behavior?.titlesOnly,
     company,
     knownName: nameKnownTo(approval, row),
@@ -294,13 +297,14 @@ async function fetchQuoteIfOutsider(
 }
 
 /**
- * The page's title at the time of the request, which the outcome may show the requester even if the page is gone. A
- * person who took over the request doesn't get it, because they may never have seen the page.
+ * The work item's key, or the page's title at the time of the request, which the outcome may show the requester even if
+ * the subject is gone. A person who took over the request doesn't get it, because they may never have seen the subject.
  */
 function nameKnownTo(approval: Approval, { recipient, topic }: Notification): string | undefined {
   const isOnlyRequester =
     recipient === approval.requester && realRequestersOf(approval).every((id) => id === recipient);
-  return topic === 'outcome' && isOnlyRequester ? approval.requestedTitle : undefined;
+  if (topic !== 'outcome' || !isOnlyRequester) return undefined;
+  return approval.subject.kind === 'page' ? approval.requestedTitle : approval.subject.key;
 }
 
 /**

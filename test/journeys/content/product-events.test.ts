@@ -98,6 +98,7 @@ it('cancels the approvals of a deleted work item once, even if the event arrives
     expect(story.messages(person).map(choicesOf)).toEqual([['approve', 'reject'], []]);
     expect(wordsOf(story.message(person))).toContain(`Cancelled: ${SHOP_1_NAME}`);
   }
+  expect(story.headlines('ada')).toEqual(['Cancelled: SHOP-1']);
   const closed = story.audited().filter((entry) => JSON.stringify(entry).includes('approval.closed'));
   expect(closed).toMatchObject([{ actor: 'system' }]);
 });

@@ -182,7 +182,7 @@ describe('the thread in a channel', () => {
 
     expect(repliesIn(story)).toEqual([
       expect.stringMatching(/^Ben Castle approved\.\nApproved, final at /),
-      'A decision no longer counts.\nIt was undone, which reopened the approval.',
+      'Ben Castle’s decision no longer counts.\nIt was undone, which reopened the approval.',
       expect.stringMatching(/^Ben Castle rejected\.\nRejected, final at /),
     ]);
   });

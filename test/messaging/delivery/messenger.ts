@@ -177,6 +177,7 @@ const textsOf = createTexts({
   definitions: { find: async () => undefined },
   loadAddedLabels: async () => [],
   loadPortalReply: async () => undefined,
+  loadUndone: async () => [],
   loadComments: async () => new Map(),
   buildDecisionLink: async ({ row }, recipient) => ({
     url: `https://hook.example/page?t=${row.key}-${recipient}`,

@@ -24,7 +24,7 @@ export function accessPromises(evidence: Evidence): string[] {
       return namings.flatMap(({ from, text }) =>
         mayHaveSeen(day.world, { place, ...seen, at: from }) ||
         isReplyOn(place, seen, evidence) ||
-        isOwnTrashedPage(evidence, place, seen.handle, text)
+        isOwnDeletedSubject(evidence, place, seen.handle, text)
           ? []
           : [`access: ${seen.handle}, who may not see it, is told the name of ${place.title}: ${text.slice(0, 100)}`],
       );
@@ -53,9 +53,10 @@ const isEchoOfClick = ({ clicks, stage }: Day, seen: SeenMessage, { from, text }
       stage.responses.some(({ by, kind }) => by === operation && kind === 'late progress'),
   );
 
-/** No one can open a page in the trash, so its requester is told the title under which they asked. */
-const isOwnTrashedPage = ({ cases }: Pick<Evidence, 'cases'>, place: Place, handle: string, text: string): boolean =>
-  text.includes('The page was deleted.') &&
+/** No one can open what was deleted, so its requester is told the page's former title, or the work item's key. */
+const isOwnDeletedSubject = ({ cases }: Pick<Evidence, 'cases'>, place: Place, handle: string, text: string): boolean =>
+  (text.includes('The page was deleted.') ||
+    (text.includes('The work item was deleted.') && !text.includes(place.title))) &&
   cases.some(({ plan, kept }) => plan.place === place && kept.approval.requester === accountOf(handle));
 
 /** Prefixes of the replies that may mention a subject: each button's confirmation, and refusals that quote a change. */
@@ -147,7 +148,7 @@ const mailPromises = ({ cases, day: { stage, world } }: Evidence): string[] =>
       (place) =>
         isNamedIn(`${subject} ${text}`, place) &&
         !mayHaveSeen(world, { place, handle, at }) &&
-        !isOwnTrashedPage({ cases }, place, handle, text),
+        !isOwnDeletedSubject({ cases }, place, handle, text),
     ).map(({ title }) => `access: ${handle}, who may not see it, is emailed the name of ${title}`);
   });
 

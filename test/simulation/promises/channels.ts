@@ -112,7 +112,7 @@ function countPromises({ rows, plan }: Case, { channels, cases, day }: Evidence)
 
 /** Matches a reply that begins with a decision, or with its undoing. */
 export const PROGRESS =
-  /^(A decision no longer counts|\d+ people decided|[^.,:“]+ (approved|rejected|abstained|asked for changes|voted for “))(?! automatically)/;
+  /^((A|[^.,:“]+’s) decision no longer counts|\d+ people decided|[^.,:“]+ (approved|rejected|abstained|asked for changes|voted for “))(?! automatically)/;
 /** The reply to the last decision gives the outcome too. */
 export const ANNOUNCED = /(Approved|Rejected), (final at|final as of|and final)|Final (at|as of) |The result is final/;
 const PREVENTED = /The approval is (outdated|no longer valid)|ended when another one/;

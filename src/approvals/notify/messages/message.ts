@@ -59,6 +59,8 @@ export type MessageSource = {
   readonly addedLabels?: readonly string[];
   /** The approvers whose step ended before its request had arrived. Set only for the notices of an outcome. */
   readonly unreached?: readonly PersonId[];
+  /** The people whose decisions no longer count. Set only for the reply that reports it. */
+  readonly undone?: readonly PersonId[];
   /**
    * Emails omit other approvers' progress. Mail services recognize a retry by its identical text, and progress can
    * change between attempts.
@@ -66,7 +68,7 @@ export type MessageSource = {
   readonly isEmail?: boolean;
   /** Set for an external approver. */
   readonly company?: string;
-  /** The subject's name at the time of the request. Set only for the person who made the request. */
+  /** A name for a subject that is gone. Set only for the person who made the request. */
   readonly knownName?: string;
 };
 

@@ -12,6 +12,7 @@ import {
   decisionPhrase,
   decisionsIn,
   type MessageSource,
+  nameFor,
   type StepDecision,
   say,
 } from './message';
@@ -37,6 +38,13 @@ function periodOf({ startedAt }: Approval, topic = ''): { from: Instant; to: Ins
   if (type !== 'progress') return { from: Number(number), to: Number(number), isUndo: type !== 'decided' };
   const from = startedAt + Number(number) * FORMER_WINDOW_MS;
   return { from, to: from + FORMER_WINDOW_MS - 1, isUndo: false };
+}
+
+/** Undefined unless the row is a reply that reports an undo. */
+export function undoTimeOf(approval: Approval, { kind, topic }: MessageSource['row']): Instant | undefined {
+  if (kind !== 'channel-outcome' || topic === undefined) return undefined;
+  const { from, isUndo } = periodOf(approval, topic);
+  return isUndo ? from : undefined;
 }
 
 /** The decisions that a reply reports and that still count. */
@@ -111,17 +119,18 @@ function finalNote(approval: ClosedApproval): Phrase {
 }
 
 function decisionReply(source: MessageSource, step: Step): ApprovalMessage {
-  const { approval, row } = source;
+  const { approval, row, undone = [] } = source;
   const decisions = reportedIn(approval, step, row.topic);
   const sentences =
     decisions.length > MAX_IN_REPLY
       ? [[`${decisions.length} people decided.`]]
       : decisions.map((entry) => phrase`${decisionPhrase(entry)}.`);
+  const undoings = undone.map((person) => phrase`${nameFor(undefined, person)}’s decision no longer counts.`);
   // A person to whom the step was escalated decides alone, and isn't part of the count.
   const isEscalated = 'closedAt' in step && decisions.some((entry) => isEscalatedTo(step, entry, entry.decision.at));
   const progress = isEscalated ? 'Decided after escalation' : countText(asOf(step, periodOf(approval, row.topic).to));
   return {
-    ...say(source, 'channel-progress', { decisions: joinPhrases(sentences, ' '), progress }),
+    ...say(source, 'channel-progress', { decisions: joinPhrases([...sentences, ...undoings], ' '), progress }),
     briefValues: hasOnlyApprover(step) && !isEscalated ? { progress: undefined } : undefined,
     notes: row.topic?.startsWith('reopened-') ? [['It was undone, which reopened the approval.']] : [],
     facts: [],

@@ -49,6 +49,7 @@ const commonFields = ({
   key: approvalId,
   kind: 'approval',
   subject,
+  isHidden: progress === undefined,
   note,
   addresses,
   badge: progress && badgeOf(progress),

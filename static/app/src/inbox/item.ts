@@ -1,11 +1,15 @@
 import type { InboxEntry } from '../../../../src/app/contract';
 import { hasWords } from '../../../../src/base/shared/names';
+import { capitalize } from '../form/part';
+import { inboxTexts as texts } from '../texts/inbox';
 
 /** The data that all inbox rows have in common. */
 export type MyWorkItem = {
   key: string;
   kind: 'approval' | 'work';
   subject: InboxEntry['subject'];
+  /** The viewer can't open the subject, so its title is a placeholder. */
+  isHidden?: boolean;
   facts: readonly (string | false | undefined)[];
   /** The requester's note. */
   note?: string;
@@ -13,6 +17,12 @@ export type MyWorkItem = {
   /** The web addresses in those texts that can be links. */
   addresses?: readonly string[];
 };
+
+/** What stands before a row's title, and the title. A placeholder already says that it is a page. */
+export function nameOfItem({ subject, isHidden }: MyWorkItem): readonly [prefix: string, title: string] {
+  if (isHidden) return ['', capitalize(subject.title)];
+  return [subject.kind === 'page' ? texts.page : subject.key, subject.title];
+}
 
 export type InboxFilter = { kind: MyWorkItem['kind'] | 'all'; text: string };
 

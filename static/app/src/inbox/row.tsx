@@ -7,7 +7,7 @@ import { Facts } from '../ui/facts';
 import { LinkedText } from '../ui/linked-text';
 import { PlainButton } from '../ui/plain-button';
 import styles from './inbox.module.css';
-import type { MyWorkItem } from './item';
+import { type MyWorkItem, nameOfItem } from './item';
 
 type Props = {
   item: MyWorkItem;
@@ -29,7 +29,7 @@ type Props = {
 };
 
 export function Row({
-  item: { subject, facts, note, remarks = [], addresses },
+  item,
   checkbox,
   summary,
   when,
@@ -40,6 +40,8 @@ export function Row({
   notice,
   children,
 }: Props): ReactElement {
+  const { subject, facts, note, remarks = [], addresses } = item;
+  const [prefix, title] = nameOfItem(item);
   const [isOpen, setOpen] = useState(false);
   const canUnfold = details !== undefined;
   const hasLink = subject.url !== '';
@@ -57,7 +59,7 @@ export function Row({
         >
           <span>{canUnfold ? <ChevronIcon label="" size="small" /> : null}</span>
           <span>
-            <span className="secondary">{subject.kind === 'page' ? texts.page : subject.key}</span> {subject.title}
+            <span className="secondary">{prefix}</span> {title}
           </span>
         </button>
         {summary ?? <Facts items={facts} />}

@@ -36,6 +36,7 @@ function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): Appr
     key: [approvalId, step, task.type, task.type === 'follow-up' ? task.turn : inPlaceOf].join(' '),
     kind: 'approval',
     subject,
+    isHidden: entry.isHidden,
     facts: [
       version !== undefined && approvalTexts.version(version),
       !entry.isDirect && definitionName,
@@ -46,7 +47,7 @@ function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): Appr
       ...taskNotes(task, nameOf),
       // The due date says if it is overdue, and the other tasks have their own sentence.
       entry.holdUp !== 'overdue' && isAsked && holdUpBadge(entry)?.label,
-      accessNoteOf(entry),
+      accessNoteOf(entry, nameOf),
     ],
     note: isAsked ? note && approvalTexts.note(note, noteLabel) : undefined,
     remarks: remarkTexts(remarks, nameOf),
@@ -56,8 +57,11 @@ function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): Appr
   };
 }
 
-const accessNoteOf = ({ isAccessUnknown, isHidden }: InboxEntry): string | undefined =>
-  isAccessUnknown ? texts.unknownAccess : isHidden && texts.noAccess;
+/** An approver is sent to the requester, as in their message. Anyone else may be the requester themselves. */
+function accessNoteOf(entry: InboxEntry, nameOf: (id: string) => string): string | undefined {
+  if (entry.isAccessUnknown) return texts.unknownAccess;
+  return entry.isHidden && texts.noAccess(entry.task.type === 'decide' ? nameOf(entry.requester) : undefined);
+}
 
 const toWorkTask = (offer: OfferView): WorkTask => ({
   key: `${offer.workItemId} ${offer.round}`,

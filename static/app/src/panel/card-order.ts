@@ -1,11 +1,23 @@
 import type { ApprovalView, SubjectView } from '../../../../src/app/contract';
 import { awaitsViewer } from '../approval/turns';
+import { panelTexts as texts } from '../texts/panel';
 
 type Approvals = Pick<SubjectView, 'approvals' | 'earlier'>;
 
 /** An action's answer arrives before the next list of earlier approvals. */
 export const isEarlier = ({ id, archived, state }: ApprovalView, { earlier = [] }: Approvals): boolean =>
   archived || (state !== 'pending' && earlier.includes(id));
+
+/** "2 approvals, 1 rejection". */
+export function earlierSummary(earlier: readonly Pick<ApprovalView, 'state'>[]): string {
+  const outcomes = earlier.map(({ state }) => (state === 'approved' || state === 'rejected' ? state : 'undecided'));
+  return Object.entries(texts.earlierCounts)
+    .flatMap(([outcome, countText]) => {
+      const count = outcomes.filter((each) => each === outcome).length;
+      return count === 0 ? [] : [countText(count)];
+    })
+    .join(', ');
+}
 
 /**
  * The approvals that have a card. Those on screen keep their places, and new ones follow. One that no longer counts

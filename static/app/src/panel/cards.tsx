@@ -14,7 +14,7 @@ import { panelTexts as texts } from '../texts/panel';
 import { FoldButton } from '../ui/fold';
 import { PlainButton } from '../ui/plain-button';
 import { Message } from '../ui/status';
-import { arrangeCards, isEarlier } from './card-order';
+import { arrangeCards, earlierSummary, isEarlier } from './card-order';
 import styles from './panel.module.css';
 
 /** Either part is missing if it couldn't be loaded. A page, or a space without routing, has no assignment. */
@@ -85,7 +85,7 @@ export function Cards({ view, assignment, names, viewer }: Props): ReactElement 
         {earlier.length > 0 && (
           <FoldButton
             title={texts.earlier}
-            note={texts.count(earlier.length)}
+            note={earlierSummary(earlier)}
             isOpen={isEarlierOpen}
             onToggle={setEarlierOpen}
           />

@@ -23,7 +23,7 @@ export const inboxTexts = {
     done: { title: 'Nothing here yet', hint: 'Your decisions, closed requests, and accepted work appear here.' },
   },
 
-  groups: { overdue: 'Overdue', today: 'Today', later: 'Later', undated: 'No due date', new: 'New' },
+  groups: { overdue: 'Overdue', today: 'Due today', later: 'Due after today', undated: 'No due date', new: 'New' },
   pages: 'Pages',
   range: (from: number, to: number, all: number) => `${formatNumber(from)}–${formatNumber(to)} of ${formatNumber(all)}`,
   previous: 'Previous',
@@ -61,7 +61,7 @@ export const inboxTexts = {
   forPerson: (name: string) => `For ${name}`,
   waitingFor: (names: readonly string[], others: number) =>
     `Waiting for ${names.join(', ')}${others === 0 ? '' : plural(others, ' and # other', ' and # others')}`,
-  noAccess: 'Ask an admin for access, then select Refresh.',
+  noAccess: (whom = 'an admin') => `Ask ${whom} for access, then select Refresh.`,
   unknownAccess: 'Baton can’t confirm your access from Confluence. Open the work item in Jira.',
   settled: 'No longer needs you',
   outcomes: {

@@ -7,7 +7,11 @@ export const panelTexts = {
   trialOver: 'That was only a test',
   trialOverHint: 'It approves nothing, so it isn’t listed here. Go back to Get started in Baton’s settings.',
   earlier: 'Earlier',
-  count: (count: number) => plural(count, '# approval', '# approvals'),
+  earlierCounts: {
+    approved: (count: number) => plural(count, '# approval', '# approvals'),
+    rejected: (count: number) => plural(count, '# rejection', '# rejections'),
+    undecided: (count: number) => plural(count, '# undecided request', '# undecided requests'),
+  },
   start: 'Request approval',
   noDefinition: {
     'work-item': 'No approval definition for this work item yet',

@@ -22,6 +22,7 @@ function given(...states: readonly (readonly Approval[])[]) {
     definitions: { find: async () => undefined },
     loadAddedLabels: async () => [],
     loadPortalReply: async () => undefined,
+    loadUndone: async () => [],
     loadComments: async () => new Map(),
     buildDecisionLink: () => Promise.reject(new Error('no email is sent')),
     async approvalsOf() {
