@@ -77,7 +77,7 @@ it.each([
   [5, 'Final at {time}.', 'The result is final at {time}.'],
   [
     120,
-    'Can be undone until {date_short_pretty} at {time}.',
+    'Final as of {date_short_pretty} at {time}.',
     'The result is final as of {date_short_pretty} at {time}.',
   ],
 ])('ends a vote with %i minutes to undo without calling it approved', (minutes, reply, answer) => {
