@@ -25,6 +25,11 @@ const administer = (functionKey: string, payload: unknown = {}, accountId: strin
   sandbox.invoke({ module: 'settings', functionKey, payload, accountId });
 
 const refused = (error: unknown, field?: string) => ({ ok: false, error, ...(field === undefined ? {} : { field }) });
+/** A form shows the problem without the field's name, which isn't the label that people see. */
+const invalid = (error: unknown, field: string) => ({
+  ...refused(error, field),
+  faults: expect.arrayContaining([{ field, problem: expect.any(String) }]),
+});
 const NOT_ADMIN = 'Only a Jira admin can do this. Ask one, or sign in as one.';
 const CHARACTERS = 'Request id must be 8 to 64 letters, digits or hyphens.';
 const ON_PAGE = { extension: { content: { id: '20001', type: 'page' }, space: { key: 'HR' } } };
@@ -342,7 +347,7 @@ describe('the caller and the subject', () => {
     for (const name of Object.keys(USER_CALLS)) {
       const answer = await ask(name, {}, { accountId: 'unidentified' });
 
-      expect.soft(answer, name).toEqual(refused('Account id must belong to a signed-in person.', 'accountId'));
+      expect.soft(answer, name).toEqual(invalid('Account id must belong to a signed-in person.', 'accountId'));
     }
   });
 
@@ -410,7 +415,7 @@ describe('an invalid payload', () => {
       'Approval id must be of type string.',
     ],
   ])('for %s is rejected with the field and the expected value: %j', async (functionKey, payload, field, error) => {
-    expect(await ask(functionKey, payload)).toEqual(refused(error, field));
+    expect(await ask(functionKey, payload)).toEqual(invalid(error, field));
   });
 
   it.each([
@@ -436,7 +441,7 @@ describe('an invalid payload', () => {
 
     const answer = await administer(functionKey, payload);
 
-    expect(answer).toEqual(refused(error, field));
+    expect(answer).toEqual(invalid(error, field));
     expect(sandbox.kvs.dump(sandbox.world.site.installationId)).toEqual(before);
   });
 
