@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { storyOf } from '../support/story';
-import { activate, button } from './keys';
+import { activate, button, pick } from './keys';
 import { addressOf, focusOn, pageForEach } from './page';
 
 const opened = pageForEach({ testControls: true });
@@ -57,7 +57,7 @@ it('fills in the code of a second link that is opened on the same page', async (
   await expect.poll(() => field.inputValue()).toBe('SECOND22');
 });
 
-it('sets quiet hours, refuses an empty period, and turns them off', async () => {
+it('sets quiet hours, refuses an empty period and a time zone that is only typed, and turns them off', async () => {
   const { page, sandbox } = opened;
   await page.goto(`${addressOf('my-approvals', sandbox, 'ben')}#/settings`);
 
@@ -65,9 +65,17 @@ it('sets quiet hours, refuses an empty period, and turns them off', async () => 
   await page.getByLabel('Quiet until').fill('18:00');
   await activate(page, 'Save');
   await page.getByText('Choose an end time that differs').waitFor();
-  await page.getByLabel('Quiet until').fill('07:30');
+  await page.getByLabel('Quiet until').clear();
   await activate(page, 'Save');
-  await page.getByText(/from 6:00.PM to 7:30.AM/).waitFor();
+  await page.getByText('This must be a time of day such as 08:00.').waitFor();
+  await page.getByLabel('Quiet until').fill('07:30');
+  await page.getByRole('combobox', { name: 'Time zone' }).fill('Berlin');
+  await page.getByLabel('Quiet until').focus();
+  await button(page, 'Save').click();
+  await page.getByText('Choose “Berlin” from the list, or delete it.').waitFor();
+  await pick(page, 'Time zone', 'Europe/Berlin');
+  await activate(page, 'Save');
+  await page.getByText(/from 6:00.PM to 7:30.AM.*Berlin/).waitFor();
   expect(JSON.stringify(await storyOf(sandbox).openHome('ben'))).toContain('Quiet hours: 18:00 to 07:30');
 
   await activate(page, 'Turn off');

@@ -1,8 +1,9 @@
 import { type ReactElement, useState } from 'react';
-import { SearchSelect, type TypedSearch } from '../form/search-select';
+import { SearchSelect } from '../form/search-select';
 import { reasonOf } from '../retries';
 import { peopleTexts as texts } from '../texts/people';
 import { Field, type FieldProps } from '../ui/field';
+import type { TypedSearch } from '../ui/use-unchosen-text';
 import { Avatar } from './avatar';
 import styles from './avatar.module.css';
 import { searchPeople } from './people';
@@ -38,6 +39,11 @@ export function PeoplePicker({ chosen, allowsAddresses = false, typed, onChange,
   }
 
   const placeholder = allowsAddresses ? texts.typeNameOrAddress : texts.typeName;
+  function noMatchText(text: string): string {
+    if (text === '') return placeholder;
+    return typed?.refusal ?? (text.includes('@') && !allowsAddresses ? texts.noAddresses : texts.noMatch);
+  }
+
   return (
     <Field {...field}>
       {({ id, 'aria-describedby': noteId }) => (
@@ -55,7 +61,7 @@ export function PeoplePicker({ chosen, allowsAddresses = false, typed, onChange,
           value={chosen.map(toOption)}
           onChange={(options) => onChange(options.map(toPerson))}
           placeholder={placeholder}
-          noOptionsMessage={({ inputValue }) => failure ?? (inputValue === '' ? placeholder : texts.noMatch)}
+          noOptionsMessage={({ inputValue }) => failure ?? noMatchText(inputValue)}
         />
       )}
     </Field>

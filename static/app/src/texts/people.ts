@@ -6,7 +6,8 @@ export const peopleTexts = {
   searchFailed: 'Couldn’t search for people. Try again in a moment.',
   typeForOthers: 'Type a name to find someone else.',
   searching: 'Searching…',
-  noMatch: 'Nobody by that name',
+  noMatch: 'No one by that name',
+  noAddresses: 'This field takes only people with an account. Try their name.',
   emailTo: (address: string) => `Email to ${address}`,
   addressHint: 'Someone without an account can be asked by email.',
 };

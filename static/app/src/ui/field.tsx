@@ -2,6 +2,7 @@ import Select, { type SelectProps } from '@atlaskit/select';
 import { type ReactNode, useId } from 'react';
 import { sharedTexts as texts } from '../texts/shared';
 import { Status } from './status';
+import { useUnchosenText } from './use-unchosen-text';
 
 type Ids = { id: string; 'aria-describedby': string };
 export type FieldProps = {
@@ -76,18 +77,23 @@ export function SelectField<T>({
 }: SelectFieldProps<T>) {
   const listed = select.options?.find((option): option is Option<T> => 'value' in option && option.value === value);
   const other = !unlisted || value === undefined ? null : { value, label: unlisted };
+  const { frameProps, selectProps, problem } = useUnchosenText();
   return (
     <Field label={label} hint={hint} error={error} id={customId}>
       {({ id, 'aria-describedby': noteId }) => (
-        <Select<Option<T>>
-          inputId={id}
-          aria-describedby={noteId}
-          isInvalid={error !== undefined}
-          menuPosition="fixed"
-          {...select}
-          value={listed ?? other}
-          onChange={(option) => (option === null ? undefined : onChange(option.value))}
-        />
+        <div {...frameProps}>
+          <Select<Option<T>>
+            inputId={id}
+            aria-describedby={noteId}
+            isInvalid={error !== undefined || problem !== undefined}
+            menuPosition="fixed"
+            {...selectProps}
+            {...select}
+            value={listed ?? other}
+            onChange={(option) => (option === null ? undefined : onChange(option.value))}
+          />
+          {problem}
+        </div>
       )}
     </Field>
   );

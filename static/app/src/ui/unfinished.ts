@@ -1,4 +1,4 @@
-/** A number that `useTypedNumber` refuses, pasted rows that aren't added, or a `SearchSelect` with text but no choice. */
+/** A number that `useTypedNumber` refuses, pasted rows that aren't added, or a select with text but no choice. */
 const UNFINISHED = ':is(input, textarea)[data-unfinished="true"], [data-unfinished="true"] input';
 
 /** Moves the focus to the first unfinished field, and lets it say what is wrong. Returns false if there is none. */
