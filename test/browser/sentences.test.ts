@@ -362,3 +362,18 @@ it('does not offer to send edited pages back if silence approves', async () => {
   await whole().getByRole('menu').waitFor();
   expect(await whole().getByText(RENEWS_EDITS).count()).toBe(0);
 });
+
+it('doesn’t save “One of them” once a step has one approver, and the choice is hidden', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  const id = await story.define('Sign-off', [step(['ben', 'cleo'], { quorum: { type: 'any' } })]);
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/approvals`);
+  await activate(page, 'Edit Sign-off');
+  await activate(page, 'Ben Castle and Cleo Dale');
+  await page.getByRole('combobox', { name: 'People' }).press('Backspace');
+  await page.getByText('Ask Ben Castle.').waitFor();
+  await activate(page, 'Save');
+
+  await focusOn(button(page, 'Edit Sign-off'));
+  expect(accepted(await story.admin('definitions/get', { id })).form.steps[0]?.quorum).toEqual({ type: 'all' });
+});

@@ -31,6 +31,12 @@ export function isQuorumShown({ asks, quorum }: StepForm, fields: FieldKinds): b
   return asks.type === 'external' ? asks.emails.length > 1 : asks.type !== 'page-owner';
 }
 
+/** Forgets “one of them” when an edit hides it. Otherwise, a person who is added later could approve alone. */
+export function withoutHiddenQuorum(before: StepForm, after: StepForm, fields: FieldKinds): StepForm {
+  const isHiddenNow = isQuorumShown(before, fields) && !isQuorumShown(after, fields);
+  return isHiddenNow ? { ...after, quorum: withQuorumType(after.quorum, 'all') } : after;
+}
+
 const canBeSeveral = (asks: RowApprovers): boolean => asks.type !== 'user' || asks.people.length > 1;
 
 export function quorumSetting(step: FormPart<StepForm>): SentenceSetting {

@@ -20,7 +20,7 @@ import type { Form, StepForm } from './form';
 import { useManagerFaults } from './manager';
 import { offeredAmong } from './offered';
 import { useOutsidersOption } from './outsiders';
-import { isQuorumShown, quorumSetting, rejectionsOption } from './quorum';
+import { isQuorumShown, quorumSetting, rejectionsOption, withoutHiddenQuorum } from './quorum';
 import type { StepDefaults } from './step-defaults';
 import { insteadOption } from './table/instead';
 import { withRowFaultsCounted } from './table/rows';
@@ -40,7 +40,10 @@ export function StepSentence({ part, index, form, defaults }: Props): ReactEleme
   const parts = texts.sentence({
     // An imported first step can be wrongly set to run with another one.
     order: index > 0 || part.value.together ? orderSetting(member(part, 'together')) : undefined,
-    approvers: useApproverSetting(part, form),
+    approvers: useApproverSetting(
+      { ...part, onChange: (step) => part.onChange(withoutHiddenQuorum(part.value, step, fields)) },
+      form,
+    ),
     quorum: isQuorumShown(part.value, fields) ? quorum : undefined,
     isVote,
   });
