@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { step, storyOf } from '../support/story';
 import { addWebhook } from '../support/webhooks';
 import { activate, button, pickInMenu } from './keys';
-import { addressOf, dialogOn, holdCall, pageForEach, pressKeys } from './page';
+import { addressOf, dialogOn, focusOn, holdCall, pageForEach, pressKeys } from './page';
 
 const opened = pageForEach();
 
@@ -43,6 +43,25 @@ it('keeps "Create token" open while submitting, and then shows the secret', asyn
   await submitAndInterfere(page.getByRole('dialog'), 'api/add-token');
 
   expect(await page.getByLabel('Token', { exact: true }).inputValue()).not.toBe('');
+});
+
+it('asks before Escape discards typed text in a dialog of the settings', async () => {
+  const { page } = opened;
+  const name = page.getByLabel('Name');
+  await openSettings('automation');
+  await activate(page, 'Create token');
+  await name.fill('Deploy pipeline');
+
+  await pressKeys(page, 'Escape');
+  await focusOn(button(page, 'Keep editing'));
+  await pressKeys(page, 'Escape');
+  await focusOn(name);
+  expect(await name.inputValue()).toBe('Deploy pipeline');
+  await pressKeys(page, 'Escape');
+  await activate(page, 'Discard');
+
+  await name.waitFor({ state: 'detached' });
+  await focusOn(button(page, 'Create token'));
 });
 
 it('keeps "Replace secret" open while submitting, and then shows the secret', async () => {
@@ -94,6 +113,10 @@ it('lets an approver ask in the panel, and the requester answer there', async ()
   await dialog.getByText('Enter a question.').waitFor();
   await dialog.getByRole('textbox').fill('Is <b>mobile</b> included?');
   await dialog.getByText('Everyone who can open').waitFor();
+  await pressKeys(page, 'Escape');
+  await focusOn(button(dialog, 'Keep editing'));
+  await pressKeys(page, 'Enter');
+  await focusOn(dialog.getByRole('textbox'));
   await dialog.getByRole('button', { name: 'Send question' }).click();
   await page.getByRole('blockquote').getByText('Is <b>mobile</b> included?').waitFor();
 

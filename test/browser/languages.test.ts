@@ -66,13 +66,15 @@ it('lays out a Hebrew change from the right, links an address, and leaves an inp
     await comment.dispatchEvent('keydown', { key: 'Escape', keyCode: 229 });
     await comment.fill('高すぎます');
     await comment.press('Escape');
-    await page.locator('iframe[title="Dialog"]').waitFor({ state: 'detached' });
   }
   await page.getByRole('button', { name: /^Reject/ }).press('Enter');
   await expectDialogToOutlastConversion();
+  await page.locator('iframe[title="Dialog"]').waitFor({ state: 'detached' });
   await page.locator('[aria-haspopup="menu"]').first().press('Enter');
   await page.getByRole('menuitem', { name: 'Ask a question' }).press('Enter');
   await expectDialogToOutlastConversion();
+  await dialogOn(page).getByRole('button', { name: 'Discard' }).press('Enter');
+  await page.locator('iframe[title="Dialog"]').waitFor({ state: 'detached' });
 
   await page.goto(`${addressOf('my-approvals', sandbox, 'ada')}#/all`);
   await page.getByRole('button', { name: /^Approver/ }).press('Enter');

@@ -86,7 +86,7 @@ it('moves the focus off Approve, so that a second press can’t decide the next 
   await focusOn(page.getByRole('article', { name: 'Twice' }));
 });
 
-it('rejects by keyboard alone, and keeps the comment when the dialog is closed and reopened', async () => {
+it('rejects by keyboard alone, and keeps the comment of a closed dialog only for that dialog', async () => {
   const page = await openPanel('ben');
   const comment = dialogOn(page).getByRole('textbox');
 
@@ -95,7 +95,10 @@ it('rejects by keyboard alone, and keeps the comment when the dialog is closed a
   await page.keyboard.type('No rollback plan');
   await pressKeys(page, 'Escape');
   await focusOn(button('Reject'));
-  await pressKeys(page, 'Enter');
+  await chooseAction('Approve with a comment', 'Release approval');
+  expect(await comment.inputValue()).toBe('');
+  await press(dialogOn(page), 'Cancel');
+  await press(page, 'Reject');
   await focusOn(comment);
   await pressKeys(page, 'Control+Enter');
 

@@ -83,9 +83,14 @@ it('shows each error next to its field, keeps all input, and lists the request b
   }
 
   await expectRefusal(picker(), 'Choose at least one approver.');
+  await add('Approvers', 'Dev');
+  await dialog.getByText('A request to Dev Ellis is already open.').waitFor();
+  await button(dialog, 'Request anyway').waitFor();
+  await pressKeys(page, 'Backspace');
   await add('Approvers', 'Ben', 'Cleo');
   await dialog.getByRole('radio', { name: 'Anyone' }).check();
   await picker().fill('sam@vendor.example');
+  await dialog.getByText('Only a definition can ask an email address').first().waitFor();
   await note.fill(NOTE);
   await expectRefusal(picker(), 'Only a definition can ask an email address');
   expect(await picker().inputValue()).toBe('sam@vendor.example');
@@ -103,7 +108,7 @@ it('shows each error next to its field, keeps all input, and lists the request b
   await pressKeys(page, 'Escape');
   await focusOn(button(dialog, 'Keep editing'));
   await pressKeys(page, 'Escape');
-  await focusOn(picker());
+  await focusOn(due);
   await press(dialog, 'Request approval');
 
   const card = page.getByRole('article', { name: 'Direct request to Ben Castle and Cleo Dale' });

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { DefinitionSummary, DryRunView, SubjectView } from '../../src/app/contract';
+import type { ApprovalView, DefinitionSummary, DryRunView, SubjectView } from '../../src/app/contract';
 import { DIRECT } from '../../src/approvals/core/direct';
 import { proposedDueDate } from '../../src/base/shared/steps/proposed-due-date';
 import { approvalName } from '../../static/app/src/approval/approvals';
 import {
   checkDraft,
+  findRepeated,
   hasEntries,
   initialDraft,
   type RequestDraft,
@@ -59,6 +60,7 @@ const asked = (...ids: readonly string[]): PlannedStep['people'] =>
 
 const EMPTY = initialDraft(view());
 const BEN = { accountId: 'ben', name: 'Ben' };
+const CLEO = { accountId: 'cleo', name: 'Cleo' };
 const WITH_BEN = withPicked(EMPTY, 0, { people: [BEN] });
 
 describe('the draft of a request', () => {
@@ -106,6 +108,30 @@ describe('the draft of a request', () => {
       dueOn: '2027-01-04',
       timeZone: 'Asia/Tokyo',
     });
+  });
+
+  it.each([
+    [[BEN], 'everyone'],
+    [[BEN, CLEO], 'anyone'],
+  ])('sends Anyone only while that choice is shown: %j', (people, sent) => {
+    const draft = withPicked({ ...EMPTY, mustApprove: 'anyone' }, 0, { people });
+
+    expect(toRequest(draft, [0], 'UTC').mustApprove).toBe(sent);
+  });
+
+  it.each<[string, RequestDraft, Partial<ApprovalView>, boolean]>([
+    ['the same people', withPicked(EMPTY, 0, { people: [CLEO, BEN] }), {}, true],
+    ['one of its people', WITH_BEN, {}, true],
+    ['no one yet', EMPTY, {}, false],
+    ['someone who has left it', withPicked(EMPTY, 0, { people: [BEN, { accountId: 'dev', name: 'Dev' }] }), {}, false],
+    ['the people of a request that has ended', WITH_BEN, { state: 'rejected' }, false],
+    ['the people of a definition', WITH_BEN, { isDirect: undefined }, false],
+  ])('detects whether asking %s repeats an open request', (_name, draft, more, isRepeat) => {
+    const approvers = [{ id: 'ben' }, { id: 'cleo' }, { id: 'dev', left: 'Removed' }];
+    const steps = [step('Step', { approvers: approvers.map((each) => ({ ...each, delegates: [] })) })];
+    const open = approval('apr-1', { state: 'pending', isDirect: true, steps, ...more });
+
+    expect(findRepeated(draft, [open]) === open).toBe(isRepeat);
   });
 
   it.each<[string, RequestDraft, boolean]>([
@@ -188,13 +214,16 @@ describe('the submit button', () => {
   it.each<[string, Partial<Parameters<typeof submitButtonProps>[0]>, string, boolean]>([
     ['is enabled if the dry run finds no problem', { run: run([planned()]) }, SEND, true],
     ['warns if a step would have no approvers', { run: run([planned(), stuck]) }, 'Request anyway', true],
+    ['warns if these people are already asked', { isRepeat: true }, 'Request anyway', true],
     ['ignores a problem in a step that is left out', { run: run([{ ...stuck, included: false }]) }, SEND, true],
     ['is disabled while the dry run is loading', { isPending: true }, SEND, false],
     ['is enabled if there is no dry run', {}, SEND, true],
     ['is disabled if the approval cannot start', { run: run([], ['No step applies.']) }, SEND, false],
     ['says "Show it" if an approval is already pending', { isRunning: true, isPending: true }, 'Show it', true],
   ])('%s', (_name, given, confirm, isReady) => {
-    expect(submitButtonProps({ isRunning: false, isPending: false, run: undefined, ...given })).toMatchObject({
+    expect(
+      submitButtonProps({ isRunning: false, isRepeat: false, isPending: false, run: undefined, ...given }),
+    ).toMatchObject({
       confirm,
       isReady,
     });

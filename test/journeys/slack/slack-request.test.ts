@@ -125,6 +125,20 @@ describe('/baton request', () => {
     expect(await approvals()).toEqual([]);
   });
 
+  it('says so if the chosen people are already asked in an open request', async () => {
+    await story.command('ada', 'request SHOP-1');
+    await story.submit('ada', ASK_BOTH);
+    await story.command('ada', 'request SHOP-1');
+    async function blocksAfterChoosing(value: readonly string[]): Promise<string> {
+      await story.sandbox.slack.click({ viewId: story.modal('ada').id, user: ada.slack, actionId: 'chosen.0', value });
+      await story.sandbox.drain();
+      return JSON.stringify(story.modal('ada').blocks);
+    }
+
+    expect(await blocksAfterChoosing([cleo.slack, ben.slack])).toContain('is already open');
+    expect(await blocksAfterChoosing([ben.slack, HANA])).not.toContain('is already open');
+  });
+
   it('lets a person without Jira request a page’s approval from either of two people', async () => {
     const { slack } = story.sandbox;
     const text = `request <${SITE}/wiki/x/VMM|Remote work>`;

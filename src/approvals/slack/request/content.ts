@@ -9,6 +9,7 @@ import type { Definition } from '../../core/definition';
 import { DIRECT } from '../../core/direct';
 import type { DryRun, DryRunStep } from '../../core/dry-run';
 import { needsPeople } from '../../core/steps/chosen';
+import { currentApprovers } from '../../core/steps/steps';
 import { indexesByDefinedStep } from '../../core/table/rows';
 import { newestFirst } from '../../core/verdict/order';
 import { openAmong } from '../../core/verdict/verdict';
@@ -25,6 +26,9 @@ type Deps = Pick<ApprovalServices, 'definitions' | 'loadApprovals' | 'dryRun' | 
 
 type Reader = { readonly timeZone: () => Promise<string | undefined> };
 
+/** The approvers of each open direct request. */
+type AskedDirectly = { readonly askedDirectly: readonly (readonly PersonId[])[] };
+
 /**
  * A placeholder for the form's suggested definition, when the person has chosen to use a definition but hasn't picked
  * one.
@@ -39,7 +43,7 @@ export async function loadContent(
   deps: Deps,
   admitted: AccessibleSubject & Reader,
   wanted?: string,
-): Promise<FormContent | undefined> {
+): Promise<(FormContent & AskedDirectly) | undefined> {
   const { subject } = admitted.state;
   const [{ definitions, allowsDirect }, stored] = await Promise.all([
     deps.definitions.listOffered(subject),
@@ -54,10 +58,12 @@ export async function loadContent(
   const selected = isDirectRequest ? undefined : (preferred ?? definitions[0]);
   if (selected === undefined && !allowsDirect) return undefined;
   const open = openAmong(earlier).find(({ definition }) => definition.id === selected?.id);
+  const openDirect = openAmong(earlier).filter(({ definition }) => definition.id === DIRECT);
   return {
     heading: subjectHeadingOf(admitted.state),
     allowsDirect,
     definitions,
+    askedDirectly: openDirect.map(({ steps }) => steps.flatMap(currentApprovers).map(({ id }) => id)),
     selected: selected && {
       ...selected,
       open: open && { since: open.startedAt, url: subject.url },
@@ -65,6 +71,12 @@ export async function loadContent(
       ...(await describePlan(deps, selected, admitted)),
     },
   };
+}
+
+/** Whether one open direct request already asks everyone in the dry run. */
+export function repeatsOpenRequest({ askedDirectly }: AskedDirectly, steps: readonly DryRunStep[]): boolean {
+  const chosen = steps.flatMap(({ people }) => people);
+  return chosen.length > 0 && askedDirectly.some((asked) => chosen.every(({ id }) => asked.includes(id)));
 }
 
 export const subjectHeadingOf = ({ subject, content: { version } }: SubjectState): string =>

@@ -27,7 +27,7 @@ import type { DryRunStep } from '../../core/dry-run';
 import { checkRequest } from '../../process/request';
 import type { ApprovalServices } from '../../services';
 import { type AccessibleSubject, admit, type ChosenLookup, resolveChosenAccounts } from './checks';
-import { ANY_DEFINITION, describeAbsences, loadContent } from './content';
+import { ANY_DEFINITION, describeAbsences, loadContent, repeatsOpenRequest } from './content';
 import { chosenIn, prepare, type RequestFormRefusal, startFromForm } from './start';
 import {
   type FormToFill,
@@ -134,7 +134,11 @@ export function createRequestForm(services: ApprovalServices) {
       draft,
     ).catch(ignoreTransientError);
     return formView(
-      formBlocks({ ...content, absences: await describeAbsences(services, steps, reader) }),
+      formBlocks({
+        ...content,
+        isRepeat: repeatsOpenRequest(content, steps),
+        absences: await describeAbsences(services, steps, reader),
+      }),
       state,
       content.selected === undefined ? await withProposedDueDate(draft, reader.timeZone) : draft,
     );

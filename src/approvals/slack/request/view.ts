@@ -32,6 +32,8 @@ export type FormContent = {
   readonly definitions: readonly DefinitionOption[];
   /** Which of the chosen people are away, by step. */
   readonly absences?: ReadonlyMap<number, string>;
+  /** True if an open direct request already asks the chosen people. */
+  readonly isRepeat?: boolean;
   /** Undefined for a direct request. */
   readonly selected?: DefinitionOption & {
     readonly steps: readonly StepLine[];
@@ -42,6 +44,8 @@ export type FormContent = {
     readonly open?: { readonly since: number; readonly url: string };
   };
 };
+
+const ALREADY_ASKED = 'A request to these people is already open. Another one asks them again.';
 
 const MAX_OPTIONS = 100;
 const OPTION_CHARS = 75;
@@ -94,10 +98,10 @@ function modeField({ selected }: FormContent): InputBlock {
   return field(FIELD.mode, 'Type of request', element, { dispatch_action: true });
 }
 
-function directFields({ absences }: FormContent): readonly KnownBlock[] {
+function directFields({ absences, isRepeat }: FormContent): readonly KnownBlock[] {
   const options = [option('everyone', 'Everyone'), option('anyone', 'Anyone')];
   return [
-    peopleField(0, 'Approvers', [absences?.get(0)]),
+    peopleField(0, 'Approvers', [isRepeat ? ALREADY_ASKED : undefined, absences?.get(0)]),
     field(FIELD.mustApprove, 'Must approve', { type: 'radio_buttons', options, initial_option: options[0] }),
     noteField(),
     field(

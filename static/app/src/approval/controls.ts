@@ -39,8 +39,8 @@ const namesOf = ({ definitionName, subjectTitle, isDirect }: NamedApproval): Dia
  */
 export function useControls(people: PeopleNames, onChange: (change: AppliedChange | undefined) => void): Controls {
   const mutation = useApprovalMutation(onChange);
-  // Keeps the typed comment when its dialog is closed.
-  const draft = useRef('');
+  // Keeps a typed comment when its dialog is closed, but only for the same decision.
+  const drafts = useRef(new Map<string, string>());
   const finish = (change: AppliedChange | undefined): void => {
     mutation.reset();
     onChange(change);
@@ -58,12 +58,15 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
         { onSuccess: (answer) => isEdited(answer) && seen.renew(turn) },
       );
     const notes = [...fieldsOf(turn, people.nameOf), ...taskNotes(task, people.nameOf)];
-    const ask = (kind: ShownDecisionKind) => (): void =>
-      openDialog('decide', { ...turn, task, kind, seen: seen.of(turn), notes, draft: draft.current }, (result) => {
-        draft.current = result?.draft ?? '';
+    const ask = (kind: ShownDecisionKind) => (): void => {
+      const key = `${approvalId} ${step} ${kind}`;
+      const draft = drafts.current.get(key) ?? '';
+      openDialog('decide', { ...turn, task, kind, seen: seen.of(turn), notes, draft }, (result) => {
+        drafts.current.set(key, result?.draft ?? '');
         if (result?.isEdited) seen.renew(turn);
         finish(result?.change);
       });
+    };
     const isQuick = canApproveAtOnce(task);
     return [
       ...DECISIONS.filter((kind) => task.kinds.includes(kind)).map((kind) =>

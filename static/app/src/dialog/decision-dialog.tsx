@@ -102,8 +102,9 @@ export function DecisionDialog({ kind, task, notes, draft, close, ...turn }: Dia
   const button = isStale
     ? { confirm: texts.backToRead, send: leave }
     : ({ confirm: approvalTexts.buttons[kind], appearance, send } as const);
+  // Closing loses nothing, because `leave` hands the comment to the page.
   return (
-    <DialogForm {...heading} {...button} isSending={mutation.isPending} close={leave}>
+    <DialogForm {...heading} {...button} isSending={mutation.isPending} hasEntries={false} close={leave}>
       <Facts items={[...factsOf(turn), ...notes, versionOf(change)]} />
       <ShownChange change={change} />
       <p className="field" hidden={isStale}>

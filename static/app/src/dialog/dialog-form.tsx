@@ -1,5 +1,6 @@
 import { type ReactElement, type ReactNode, useEffect, useId, useRef } from 'react';
 import { dialogTexts } from '../texts/dialog';
+import { sharedTexts } from '../texts/shared';
 import { PauseNotice } from '../ui/pause-notice';
 import { PlainButton } from '../ui/plain-button';
 import { type DialogFormOptions, useDialogForm } from '../ui/use-dialog-form';
@@ -15,6 +16,8 @@ type Props = DialogFormOptions & {
   children: ReactNode;
 };
 
+const { text: discardText, ...discardLabels } = sharedTexts.discard;
+
 const FIRST_FOCUS = ['input:not([type="hidden"]), textarea', 'footer [data-appearance="primary"]', 'footer button'];
 
 /**
@@ -23,7 +26,7 @@ const FIRST_FOCUS = ['input:not([type="hidden"]), textarea', 'footer [data-appea
  */
 export function DialogForm(props: Props): ReactElement {
   const { title, confirm, cancel = dialogTexts.cancel, appearance = 'primary', isReady = true, isSending } = props;
-  const { dismiss, formProps } = useDialogForm(props);
+  const { dismiss, discard, formProps } = useDialogForm(props);
   const form = useRef<HTMLFormElement>(null);
   const id = useId();
   useEffect(() => {
@@ -41,29 +44,50 @@ export function DialogForm(props: Props): ReactElement {
     return () => window.removeEventListener('blur', refocus);
   }, [isSending]);
 
+  const lastFocused = useRef<HTMLElement>();
+  const isLeaving = discard !== undefined;
+  const wasLeaving = useRef(false);
+  useEffect(() => {
+    if (wasLeaving.current && !isLeaving) lastFocused.current?.focus();
+    wasLeaving.current = isLeaving;
+  }, [isLeaving]);
+
+  // The form is only hidden behind the question, so that its fields keep their own state.
   return (
-    <main>
-      <form ref={form} className={styles.dialog} tabIndex={-1} aria-labelledby={id} {...formProps}>
-        <hgroup id={id}>
-          <h1>{title}</h1>
-          {props.subtitle && <p className="secondary">{props.subtitle}</p>}
-        </hgroup>
-        <div>
-          <PauseNotice />
-          {props.children}
-        </div>
-        <footer>
-          <PlainButton appearance="subtle" isBusy={isSending} onClick={dismiss}>
-            {cancel}
-          </PlainButton>
-          {confirm === undefined ? null : (
-            <PlainButton type="submit" appearance={appearance} disabled={!isReady} isBusy={isSending}>
-              {confirm}
+    <>
+      {discard && (
+        <DialogForm {...discardLabels} appearance="warning" {...discard}>
+          <p>{discardText}</p>
+        </DialogForm>
+      )}
+      <main
+        hidden={isLeaving}
+        onFocus={({ target }) => {
+          lastFocused.current = target;
+        }}
+      >
+        <form ref={form} className={styles.dialog} tabIndex={-1} aria-labelledby={id} {...formProps}>
+          <hgroup id={id}>
+            <h1>{title}</h1>
+            {props.subtitle && <p className="secondary">{props.subtitle}</p>}
+          </hgroup>
+          <div>
+            <PauseNotice />
+            {props.children}
+          </div>
+          <footer>
+            <PlainButton appearance="subtle" isBusy={isSending} onClick={dismiss}>
+              {cancel}
             </PlainButton>
-          )}
-        </footer>
-      </form>
-    </main>
+            {confirm === undefined ? null : (
+              <PlainButton type="submit" appearance={appearance} disabled={!isReady} isBusy={isSending}>
+                {confirm}
+              </PlainButton>
+            )}
+          </footer>
+        </form>
+      </main>
+    </>
   );
 }
 

@@ -3,6 +3,9 @@ import { approvalTexts } from '../texts/approval';
 import { ignoreSecondPress } from '../ui/page-guards';
 import type { DialogInput, DialogName, OnClose } from './dialogs';
 
+/** The other dialogs handle Escape themselves, so that it doesn't discard what was typed. */
+const WITHOUT_TEXT_FIELDS: readonly DialogName[] = ['byline', 'history', 'bulk', 'close-vote'];
+
 let isOpen = false;
 
 /** Lets key handlers ignore the keys that still reach this frame while a dialog is loading. */
@@ -18,8 +21,7 @@ export function openDialog<N extends DialogName>(name: N, input: DialogInput<N>,
   const modal = new Modal({
     size: name === 'confirm' || name === 'close-vote' ? 'small' : 'medium',
     context: { name, input },
-    // The request dialog handles Escape itself, and asks before it discards what was entered.
-    closeOnEscape: name !== 'start',
+    closeOnEscape: WITHOUT_TEXT_FIELDS.includes(name),
     closeOnOverlayClick: false,
     onClose(payload) {
       isOpen = false;

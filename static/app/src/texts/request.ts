@@ -47,13 +47,7 @@ export const requestTexts = {
 
   running: 'This approval is already running',
   runningSince: (name: string, when: string) => `“${name}” started ${when}. Another one asks everyone again.`,
+  repeated: (names: string) => `A request to ${names} is already open. Another one asks them again.`,
   another: 'Request another one',
   show: 'Show it',
-
-  discard: {
-    title: 'Discard this request?',
-    text: 'What you entered will be lost.',
-    confirm: 'Discard',
-    cancel: 'Keep editing',
-  },
 };

@@ -16,6 +16,12 @@ export const sharedTexts = {
   notChecked: 'Couldn’t check your permissions',
   loadMore: 'Load more',
   cancel: 'Cancel',
+  discard: {
+    title: 'Discard your changes?',
+    text: 'What you entered will be lost.',
+    confirm: 'Discard',
+    cancel: 'Keep editing',
+  },
   closeDialog: 'Close dialog',
   moreActions: (name: string) => `More actions for ${name}`,
   clearDate: 'Clear the date',

@@ -17,6 +17,8 @@ type Props = DialogFormOptions & {
   children: ReactNode;
 };
 
+const { text: discardText, ...discardLabels } = texts.discard;
+
 const FIRST_INPUT = 'input:not([type="hidden"], [hidden]), textarea, button:has(+ [type="file"])';
 
 /**
@@ -26,7 +28,7 @@ const FIRST_INPUT = 'input:not([type="hidden"], [hidden]), textarea, button:has(
 export function FormDialog(props: Props) {
   const { title, confirm, cancel = texts.cancel, appearance = 'primary', width = 'small' } = props;
   const { isReady = true, isSending = false } = props;
-  const { dismiss, formProps } = useDialogForm(props);
+  const { dismiss, discard, formProps } = useDialogForm(props);
   const formId = useId();
   const firstFocus = useRef<HTMLElement | null>(null);
   const findInput = useCallback((form: HTMLFormElement | null) => {
@@ -70,8 +72,19 @@ export function FormDialog(props: Props) {
           {confirm}
         </Button>
       </ModalFooter>
+      {discard && (
+        <FormDialog {...discardLabels} appearance="warning" {...discard} send={() => closeInTurn(discard)}>
+          <p>{discardText}</p>
+        </FormDialog>
+      )}
     </Modal>
   );
+}
+
+/** If both modals closed at once, the focus wouldn't return to the button that opened the first. */
+function closeInTurn(question: { close: () => void; send: () => void }): void {
+  question.close();
+  requestAnimationFrame(question.send);
 }
 
 /** The modal scrolls to the input that it focuses, which would hide what a long dialog says first. */

@@ -1,4 +1,4 @@
-import type { DefinitionSummary, SubjectView } from '../../../../../src/app/contract';
+import type { ApprovalView, DefinitionSummary, SubjectView } from '../../../../../src/app/contract';
 import { proposedDueDate } from '../../../../../src/base/shared/steps/proposed-due-date';
 import { localZone } from '../../form/calendar-hours';
 import type { ShownPerson } from '../../people/person';
@@ -71,6 +71,19 @@ export const chosenIn = (draft: RequestDraft): Chosen =>
     people.length === 0 ? [] : [{ step: Number(step), people: people.map(({ accountId }) => accountId) }],
   );
 
+/** With one approver, the form doesn't ask who must approve. */
+export const asksWhoMustApprove = (draft: RequestDraft): boolean => pickedFor(draft, 0).people.length > 1;
+
+/** The open direct request that already asks everyone who is chosen for this one. */
+export function findRepeated(draft: RequestDraft, approvals: readonly ApprovalView[]): ApprovalView | undefined {
+  const { people } = pickedFor(draft, 0);
+  if (draft.tab !== 'people' || people.length === 0) return undefined;
+  return approvals.find(({ isDirect, state, steps }) => {
+    const asked = steps.flatMap(({ approvers }) => approvers).filter(({ left }) => left === undefined);
+    return isDirect && state === 'pending' && people.every(({ accountId }) => asked.some(({ id }) => id === accountId));
+  });
+}
+
 export const hasEntries = ({ picked, note, dueOn, proposedDueOn }: RequestDraft): boolean =>
   note.trim() !== '' ||
   (dueOn !== '' && dueOn !== proposedDueOn) ||
@@ -102,9 +115,10 @@ type Request = {
 
 /** Leaves out what was entered on the other tab, or for another definition. */
 export function toRequest(draft: RequestDraft, pickers: readonly number[], timeZone: string): Request {
-  const { tab, note, mustApprove, dueOn } = draft;
+  const { tab, note, dueOn } = draft;
   const chosen = chosenIn(draft).filter(({ step }) => pickers.includes(step));
   const request = { definitionId: definitionIdOf(draft), chosen, note };
   if (tab === 'definition') return request;
+  const mustApprove = asksWhoMustApprove(draft) ? draft.mustApprove : 'everyone';
   return dueOn ? { ...request, mustApprove, dueOn, timeZone } : { ...request, mustApprove };
 }

@@ -6,7 +6,7 @@ import { DateField } from '../../ui/date-field';
 import { toDay } from '../../ui/days';
 import { SegmentedField } from '../../ui/segmented-field';
 import { TextAreaField } from '../../ui/text-area-field';
-import { chosenField, pickedFor, withPicked } from './draft';
+import { asksWhoMustApprove, chosenField, pickedFor, withPicked } from './draft';
 import { warningText } from './plan-texts';
 import type { RequestState } from './use-request';
 
@@ -18,7 +18,7 @@ export function DirectFields({ request }: Props): ReactElement {
   return (
     <>
       <ApproversField request={request} step={0} label={texts.approvers} />
-      {pickedFor(draft, 0).people.length < 2 ? null : (
+      {asksWhoMustApprove(draft) && (
         <SegmentedField
           label={texts.mustApprove}
           options={optionsOf(texts.quorums)}
@@ -44,18 +44,22 @@ export function DirectFields({ request }: Props): ReactElement {
 type ApproversProps = Props & { step: number; label: string; hint?: string };
 
 export function ApproversField({ request, step, ...labels }: ApproversProps): ReactElement {
-  const { kind, draft, edit, errors, run } = request;
+  const { kind, draft, edit, errors, run, repeated } = request;
   const field = chosenField(step);
   const { people, typed } = pickedFor(draft, step);
   const names = new Map(people.map(({ accountId, name }) => [accountId, name]));
   // The dry run may still include a person who was just removed.
   const checked = run?.steps[step]?.people.filter(({ id }) => names.has(id)) ?? [];
+  const warnings = [
+    repeated && texts.repeated(texts.names([...names.values()], 0, 'and')),
+    warningText({ people: checked, isChosen: true }, kind, (id) => names.get(id) ?? ''),
+  ];
   return (
     <PeoplePicker
       {...labels}
       id={field}
       error={errors[field]}
-      warning={warningText({ people: checked, isChosen: true }, kind, (id) => names.get(id) ?? '')}
+      warning={warnings.filter(Boolean).join(' ') || undefined}
       chosen={people}
       onChange={(chosen) => edit((present) => withPicked(present, step, { people: chosen }), field)}
       typed={{

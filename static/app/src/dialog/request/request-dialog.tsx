@@ -1,4 +1,4 @@
-import { type ReactElement, type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactElement, type ReactNode, useEffect, useRef } from 'react';
 import type { SubjectView } from '../../../../../src/app/contract';
 import { useAnswer } from '../../api';
 import { optionsOf } from '../../form/lists';
@@ -28,8 +28,9 @@ function LoadedForm(props: Omit<RequestProps, 'view'>): ReactElement {
   if (list.data?.ok) first.current ??= list.data.value;
   const view = first.current;
   if (view && (view.allowsDirect || view.definitions.length > 0)) return <RequestForm {...props} view={view} />;
+  // The submit button already takes its room, or it would appear where Cancel was.
   return (
-    <DialogForm title={texts.title} close={close}>
+    <DialogForm title={texts.title} confirm={texts.send} isReady={false} close={close}>
       <Answered query={list} what={texts.loading.form}>
         {({ kind }) => (
           <>
@@ -45,8 +46,7 @@ function LoadedForm(props: Omit<RequestProps, 'view'>): ReactElement {
 function RequestForm(props: RequestProps): ReactElement {
   const { view, close } = props;
   const request = useRequest(props);
-  const { draft, edit, errors, fields, refusals, running, preview, run, start, send } = request;
-  const [isLeaving, setLeaving] = useState(false);
+  const { draft, edit, errors, fields, refusals, running, repeated, preview, run, start, send } = request;
   const isDirect = draft.tab === 'people';
   // biome-ignore lint/correctness/useExhaustiveDependencies: the focus moves after a refusal, but not after an edit.
   useEffect(() => {
@@ -56,14 +56,6 @@ function RequestForm(props: RequestProps): ReactElement {
     input?.closest('.field')?.scrollIntoView({ block: 'nearest' });
   }, [refusals]);
 
-  if (isLeaving) {
-    const { text, ...labels } = texts.discard;
-    return (
-      <DialogForm key="discard" {...labels} appearance="warning" send={close} close={() => setLeaving(false)}>
-        <p>{text}</p>
-      </DialogForm>
-    );
-  }
   const body = isDirect ? (
     <DirectFields request={request} />
   ) : (
@@ -75,11 +67,17 @@ function RequestForm(props: RequestProps): ReactElement {
     <DialogForm
       title={texts.title}
       subtitle={subjectLine(view)}
-      {...submitButtonProps({ isRunning: running !== undefined, isPending: !isDirect && preview.isLoading, run })}
+      {...submitButtonProps({
+        isRunning: running !== undefined,
+        isRepeat: repeated !== undefined,
+        isPending: !isDirect && preview.isLoading,
+        run,
+      })}
       // The product takes a moment to close the dialog, and another click meanwhile would start a second approval.
       isSending={start.isPending || start.data?.ok === true}
       send={running === undefined ? send : () => close({ approvalId: running.id })}
-      close={() => (hasEntries(draft) ? setLeaving(true) : close())}
+      hasEntries={hasEntries(draft)}
+      close={close}
     >
       <div className={styles.form}>
         {view.allowsDirect && view.definitions.length > 0 ? (

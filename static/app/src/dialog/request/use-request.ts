@@ -12,6 +12,7 @@ import {
   chosenIn,
   definitionIdOf,
   type Errors,
+  findRepeated,
   initialDraft,
   type RequestDraft,
   toRequest,
@@ -32,6 +33,8 @@ export type RequestState = {
   /** A pending approval with the same definition. A second one would ask everyone twice. */
   running?: ApprovalView;
   allowAnother: () => void;
+  /** An open direct request that already asks the chosen people. */
+  repeated?: ApprovalView;
   preview: UseQueryResult<Answer<DryRunView>>;
   run?: DryRunView;
   start: ApprovalMutation;
@@ -43,11 +46,12 @@ export function useRequest({ view, pageId, definitionId: wanted, close }: Reques
   const [draft, setDraft] = useState(() => initialDraft(view, wanted));
   const [errors, setErrors] = useState<Errors>({});
   const [refusals, setRefusals] = useState(0);
-  const [repeated, setRepeated] = useState<string>();
+  const [allowedAgain, setAllowedAgain] = useState<string>();
   const definitionId = definitionIdOf(draft);
   const isDirect = draft.tab === 'people';
   const running = view.approvals.find(
-    (each) => !isDirect && each.state === 'pending' && each.definitionId === definitionId && repeated !== definitionId,
+    (each) =>
+      !isDirect && each.state === 'pending' && each.definitionId === definitionId && allowedAgain !== definitionId,
   );
 
   const chosen = chosenIn(draft);
@@ -102,7 +106,8 @@ export function useRequest({ view, pageId, definitionId: wanted, close }: Reques
     fields,
     refusals,
     running,
-    allowAnother: () => setRepeated(definitionId),
+    allowAnother: () => setAllowedAgain(definitionId),
+    repeated: findRepeated(draft, view.approvals),
     preview,
     run,
     start,
