@@ -1,8 +1,12 @@
-import { type Browser, chromium, type Page } from 'playwright-core';
+import { type Browser, chromium, type Frame, type Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, inject, it } from 'vitest';
 import type { Sandbox } from '../../sandbox/sandbox';
+import type { Checkout } from '../support/checkout';
+import { createPage } from '../support/filled-space';
 import { openSandbox } from '../support/open-sandbox';
-import { atRest, watchTraffic } from './rest';
+import { accepted } from '../support/story';
+import { addressOf, press } from './page';
+import { atRest, dontWaitFor, watchTraffic } from './rest';
 import { addressOfScreen, openBusyCompany, SCREENS, type Screen, stopPolling } from './screens';
 import { DISTINCT_SCREENS, stepsBelow } from './views';
 
@@ -56,11 +60,13 @@ const NEEDS_ANSWERS = 'replace';
 
 let browser: Browser;
 let page: Page;
+let company: Checkout;
 let sites: Record<'a busy site' | 'a site without Slack', Sandbox>;
 
 beforeAll(async () => {
+  company = await openBusyCompany();
   sites = {
-    'a busy site': (await openBusyCompany()).sandbox,
+    'a busy site': company.sandbox,
     'a site without Slack': await openSandbox({ prepare: false, port: 0 }),
   };
   browser = await chromium.connect(inject('browser'));
@@ -75,9 +81,9 @@ afterAll(async () => {
   for (const sandbox of Object.values(sites)) await sandbox.close();
 });
 
-async function look(): Promise<Look> {
+async function look(frame: Frame): Promise<Look> {
   await atRest(page);
-  return page.evaluate(LOOK);
+  return frame.evaluate(LOOK);
 }
 
 function movesBetween(before: Look, after: Look): readonly string[] {
@@ -89,16 +95,20 @@ function movesBetween(before: Look, after: Look): readonly string[] {
 }
 
 /** Releases the calls one at a time, until the view has loaded. Returns what has moved, or has stood for a name. */
-async function faultsWhileLoading(sandbox: Sandbox, order: Order): Promise<readonly string[]> {
+async function faultsWhileLoading(
+  sandbox: Sandbox,
+  order: Order,
+  frame = page.mainFrame(),
+): Promise<readonly string[]> {
   const faults: string[] = [];
   const lines = new Set<string>();
-  let before = await look();
-  while (before.held.length > 0 || (await page.locator('.loading').count()) > 0) {
+  let before = await look(frame);
+  while (before.held.length > 0 || (await frame.locator('.loading').count()) > 0) {
     // Jira's per-second limits would never reset on a stopped clock.
     sandbox.clock.advance(1_000);
     const next = order === 'as asked' ? 0 : before.held.length - 1;
-    if (before.held.length > 0) await page.evaluate(`heldCalls.splice(${next}, 1)[0].release()`);
-    const after = await look();
+    if (before.held.length > 0) await frame.evaluate(`heldCalls.splice(${next}, 1)[0].release()`);
+    const after = await look(frame);
     const [move, ...others] = movesBetween(before, after);
     if (move !== undefined) faults.push(`${before.held[next]} moves ${move} px, and ${others.length} more`);
     for (const line of before.lines) lines.add(line);
@@ -140,4 +150,71 @@ it.each(SCREENS)('keeps $name still while its calls answer', async (screen) => {
 it.each(ADMIN_SCREENS)('keeps $name still when it learns that Slack isn’t connected', async (screen) => {
   const notice = WITH_OWN_NOTICE.includes(screen.route) ? undefined : 'Slack isn’t connected';
   expect(await faultsOfScreen(sites['a site without Slack'], screen, 'as asked', notice)).toEqual([]);
+});
+
+async function visit(module: string, by: string, place: Record<string, string> = {}, route = ''): Promise<void> {
+  await page.goto('about:blank');
+  await page.goto(`${addressOf(module, sites['a busy site'], by, place)}#/${route}`);
+  await atRest(page);
+}
+
+async function faultsOfDialog(): Promise<readonly string[]> {
+  const frame = await (await page.locator('iframe[title="Dialog"]').elementHandle())?.contentFrame();
+  if (!frame) return ['no dialog'];
+  await frame.locator('footer').waitFor();
+  const faults = await faultsWhileLoading(sites['a busy site'], 'as asked', frame);
+  await frame.locator('footer button').first().press('Enter');
+  await page.locator('iframe[title="Dialog"]').waitFor({ state: 'detached' });
+  return faults;
+}
+
+it('keeps the request dialog still while it loads its subject', async () => {
+  await visit('sign-offs', 'ada', { contentId: createPage(company, 'Gifts').id });
+  await faultsWhileLoading(sites['a busy site'], 'as asked');
+  await press(page, 'Request approval');
+
+  expect(await faultsOfDialog()).toEqual([]);
+});
+
+it.each(['ada', 'ben'])('keeps each dialog in the menu of an approval still for %s', async (viewer) => {
+  const items = page.getByRole('menuitem');
+  async function openMenu(): Promise<void> {
+    await press(page, 'More actions for Release approval');
+    await faultsWhileLoading(sites['a busy site'], 'as asked');
+  }
+  await visit('approval-panel', viewer, { issueKey: 'SHOP-1' });
+  await faultsWhileLoading(sites['a busy site'], 'as asked');
+  await openMenu();
+  const names = await items.allTextContents();
+  await page.keyboard.press('Escape');
+
+  expect(names.length).toBeGreaterThan(2);
+  for (const name of names) {
+    await openMenu();
+    await items.filter({ hasText: name }).press('Enter');
+    expect.soft(await faultsOfDialog(), name).toEqual([]);
+  }
+});
+
+it('keeps My settings still for someone who has shifts during an absence', async () => {
+  const sandbox = sites['a busy site'];
+  const from = sandbox.clock.now();
+  const absence = { from, until: from + 3 * 86_400_000, definitions: 'all', to: [] };
+  accepted(await company.call('sam', 'delegations/save', absence));
+
+  for (const order of ['as asked', 'in reverse'] as const) {
+    await visit('my-approvals', 'sam', {}, 'settings');
+    expect(await faultsWhileLoading(sandbox, order)).toEqual([]);
+    expect(await page.locator('body').innerText()).toContain('Who should cover your shifts?');
+  }
+});
+
+it('draws a question with its card, and not once another script has arrived', async () => {
+  accepted(await company.act('ben', { type: 'ask', step: 0, comment: 'Is mobile included?' }));
+  await visit('approval-panel', 'ben', { issueKey: 'SHOP-1' });
+  await page.route('**/assets/*.js', (route) => dontWaitFor(page, route.request()));
+
+  expect(await faultsWhileLoading(sites['a busy site'], 'as asked')).toEqual([]);
+  expect(await page.locator('body').innerText()).toContain('Is mobile included?');
+  await page.unrouteAll();
 });

@@ -1,4 +1,4 @@
-import { lazy, type ReactElement, type ReactNode, Suspense } from 'react';
+import type { ReactElement, ReactNode } from 'react';
 import type { ApprovalView } from '../../../../src/app/contract';
 import { query } from '../api';
 import { Card } from '../panel/card';
@@ -16,14 +16,13 @@ import { approvalName } from './approvals';
 import { type AppliedChange, type ApprovalMutation, failureOf } from './change';
 import { type Control, useControls } from './controls';
 import { headingOf } from './heading';
+import { Questions } from './questions';
 import { Reasons, VersionLinks } from './reasons';
 import { useSeenContent } from './seen';
 import { ownDecisionBadge } from './steps';
 import { Timeline } from './timeline';
 import { answerNotesOf, canRequestAgain, decisionBy, findTurn, taskNotes } from './turns';
 import { UndoButton } from './undo-button';
-
-const Questions = lazy(async () => ({ default: (await import('./questions')).Questions }));
 
 type Props = {
   approval: ApprovalView;
@@ -98,7 +97,7 @@ export function ApprovalCard(props: Props): ReactElement {
         </div>
         <FailedActions approval={approval} mutation={mutation} />
         <Outcome change={mutation} what={failureOf(mutation)} />
-        <Suspense>{showsQuestions && <Questions approval={approval} people={people} />}</Suspense>
+        {showsQuestions && <Questions approval={approval} people={people} />}
         {showsPeople && (
           <Timeline approval={{ ...approval, steps: withRights.steps }} people={people} heading={heading} />
         )}

@@ -45,7 +45,6 @@ function Overview({ delegations }: { delegations: readonly DelegationView[] }): 
           />
         ))}
       </ul>
-      {delegations.length > 0 && <LeaveDuties />}
       {draft === undefined ? (
         <div className="actions">
           <PlainButton onClick={() => edit(emptyDraft(new Date()))}>{texts.add}</PlainButton>
@@ -53,6 +52,7 @@ function Overview({ delegations }: { delegations: readonly DelegationView[] }): 
       ) : (
         <DelegationForm key={draft.id} initial={draft} definitions={definitions} close={() => edit(undefined)} />
       )}
+      {delegations.length > 0 && <LeaveDuties />}
     </>
   );
 }

@@ -3,9 +3,9 @@ import { type ReactElement, useState } from 'react';
 import type { LeaveView } from '../../../../src/assignments/on-call/absence/contract';
 import { query, useChange } from '../api';
 import { usePeople } from '../people/people';
-import { leaveTexts as texts } from '../texts/my-settings';
+import { delegationTexts, leaveTexts as texts } from '../texts/my-settings';
 import { formatInstant } from '../ui/dates';
-import { Outcome } from '../ui/feedback';
+import { Loading, Outcome } from '../ui/feedback';
 import { SelectField } from '../ui/field';
 import { OutsideLink } from '../ui/outside-link';
 import { PlainButton } from '../ui/plain-button';
@@ -15,7 +15,8 @@ const SHOWN_SHIFTS = 5;
 
 /** Lists the viewer's unstarted work and shifts during their absences, and offers to pass them to colleagues. */
 export function LeaveDuties(): ReactElement | null {
-  const { data } = useQuery(query('absence/duties'));
+  const { data, isLoading } = useQuery(query('absence/duties'));
+  if (isLoading) return <Loading what={delegationTexts.loading} />;
   if (!data?.ok || data.value.length === 0) return null;
   return (
     <ul className={styles.list} aria-label={texts.list}>
