@@ -39,7 +39,7 @@ describe('the portal', () => {
   it('waits for nothing while the request is resolved', async () => {
     const { story, sandbox, key, place, entry } = await raiseInPortal();
 
-    await sandbox.jira.setStatus(key, 'Done', ADA);
+    for (const status of ['In review', 'Done']) await sandbox.jira.setStatus(key, status, ADA);
     expect(await entry()).toEqual({ name: 'Hardware', state: 'pending', isRequestClosed: true });
     accepted(await story.decide('ben', 'approve', { place }));
     await story.settle(20);
