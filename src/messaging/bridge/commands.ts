@@ -25,7 +25,7 @@ import { openRequestForm, type RequestCommandDeps } from './request-command';
 import type { FollowUp } from './requests/enqueue';
 import type { SlackOrigin } from './requests/parse';
 import { answer, jsonAnswer, type RequestContext, type SlackAnswer, type SlackRoute } from './requests/requests';
-import { FAILED, refusedText } from './words';
+import { FAILED, NO_LIST_WITHOUT_LINK, refusedText } from './words';
 
 /** Links a Slack user to the account that enters the code on one of these pages. */
 export type LinkCode = { readonly code: string; readonly homes: readonly ProductHome[]; readonly expiresAt: Instant };
@@ -177,7 +177,7 @@ export function createCommands(deps: Deps): SlackRoute {
   /** Returns an empty array if a queued task will send the list later. */
   async function runList({ team, user, responseUrl }: Caller): Promise<readonly string[]> {
     const linked = await senders.resolveLink(team, user);
-    if (linked === undefined) return [refusedText('not-linked')];
+    if (linked === undefined) return [NO_LIST_WITHOUT_LINK];
     const { tasks } = await loadInbox(linked.account, { tasks: 0, requests: 0 });
     if (tasks.length === 0) return [EMPTY_INBOX_TEXT];
     await followUp({ type: 'list', id, team, user, responseUrl });

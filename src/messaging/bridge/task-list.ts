@@ -10,7 +10,7 @@ import type { Senders } from './clicks/senders';
 import type { PauseTexts } from './pause';
 import type { SlackReply } from './requests/reply';
 import type { SlackTask } from './requests/tasks';
-import { refusedText } from './words';
+import { NO_LIST_WITHOUT_LINK } from './words';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'log'> & {
   senders: Pick<Senders, 'resolveLink'>;
@@ -43,7 +43,7 @@ type List = { readonly paragraphs: readonly [string, ...string[]]; readonly spok
 
 async function buildList({ senders, loadInbox, fetchPeople, pause }: Deps, { team, user }: ListTask): Promise<List> {
   const linked = await senders.resolveLink(team, user);
-  if (linked === undefined) return { paragraphs: [refusedText('not-linked')] };
+  if (linked === undefined) return { paragraphs: [NO_LIST_WITHOUT_LINK] };
   const { tasks } = await loadInbox(linked.account, { tasks: MAX_SHOWN_TASKS, requests: 0 });
   if (tasks.length === 0) return { paragraphs: [EMPTY_INBOX_TEXT] };
   const shown = tasks.slice(0, MAX_SHOWN_TASKS);

@@ -26,6 +26,7 @@ import { EMPTY_INBOX_TEXT, type Inbox, type OpenItem, type OpenTask, type Overvi
 import type { Preferences } from '../../core/quiet';
 import { changeBlocks } from '../../templates/changes';
 import type { RequiredTrust } from '../clicks/senders';
+import { NO_LIST_WITHOUT_LINK } from '../words';
 import { availabilityText, ruleText } from './away-words';
 import { digestText } from './digest';
 
@@ -97,8 +98,7 @@ const text = (mrkdwnText: string): SectionBlock => ({
 
 const linkPromptBlocks = (): KnownBlock[] => [
   header('Welcome to Baton'),
-  section('Baton does not know yet which Atlassian account is yours.'),
-  text(`Type \`${APP_COMMAND} link\` in any channel. It answers with a link to your Atlassian site.`),
+  text(NO_LIST_WITHOUT_LINK),
   actions([button(REFRESH, 'Check again', 'again')]),
 ];
 

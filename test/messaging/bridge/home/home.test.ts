@@ -65,6 +65,12 @@ const actionsIn = (view: unknown) => JSON.stringify(view).match(/(?<="action_id"
 const wordsOf = (more: Partial<Content>) => textsOf(renderHome(content(more))).join('\n');
 
 describe('App Home', () => {
+  it('tells a person without an account where their requests are, before it mentions linking', () => {
+    expect(textsOf(renderHome({ linked: false })).join('\n')).toMatch(
+      /don’t need an Atlassian account.*Messages.*email.*If you have an Atlassian account.*\/baton link/s,
+    );
+  });
+
   it('shows tasks from Jira and Confluence with the same buttons as their messages', () => {
     const view = renderHome(content({ waiting: [item(), item(approvalOf({ subject: page() }))] }));
 
