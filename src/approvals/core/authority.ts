@@ -7,7 +7,6 @@ import type { AdminRole, Approval, CommandCaller } from './model';
 import { inScope } from './scope';
 import { actingRequester, requestersOf } from './steps/stand-in';
 import { hasNoSeat } from './steps/vacancies';
-import { leavesNoApprover } from './turns/asking-editors';
 import { isRespondingEditor, mayTakeOver } from './turns/edit-state';
 import { realRequestersOf } from './turns/passive-editors';
 import { mayVouch } from './turns/vouching';
@@ -49,10 +48,6 @@ export const JIRA_ADMIN: AdminRole = { type: 'jira-admin' };
 
 export const may = (approval: Approval, by: CommandCaller, power: Power, step?: number): boolean =>
   roleWith(approval, by, power, step) !== undefined;
-
-/** Whether the caller may restart, and a restart by them would leave each step an approver. */
-export const mayRestart = (approval: Approval, by: CommandCaller): boolean =>
-  may(approval, by, 'restart') && (mayVouch(approval, by.id) || !leavesNoApprover(approval, by.id));
 
 /** The people who get the notice about a failed action. Admins try again in History. */
 export const mayRetry = ({ requester, definition }: Approval, person: PersonId): boolean =>

@@ -2,11 +2,11 @@ import { type Instant, isExternal, type PersonId } from '../../base/shared/brand
 import { isDeleted } from '../core/approval';
 import { isDecisionOffered } from '../core/commands/checks';
 import { keepsWaiting, silenceClockOf } from '../core/deadlines/overdue';
-import { decide } from '../core/decide';
 import type { Approval, ApprovalOutcome, Decision, DecisionKind, OpenStep, Step } from '../core/model';
+import { decisionOfferOrRefusal, undoOffer } from '../core/offers/offers';
 import { isUnnamedAddress } from '../core/steps/eligibility';
 import { hasLostSeat, hasOutsideSeat } from '../core/steps/outsiders';
-import { type Seat, seatOf } from '../core/steps/seat';
+import type { Seat } from '../core/steps/seat';
 import { deciderOf, isEscalatedTo, readersOf } from '../core/steps/steps';
 import { cardOf } from '../notify/card';
 import type { DecisionLink } from '../notify/link';
@@ -60,7 +60,7 @@ const KINDS: readonly DecisionKind[] = ['approve', 'reject', 'vote', 'request-ch
 export function linkStateOf(
   approval: Approval,
   link: DecisionLink,
-  { markOf, at, sequence }: { markOf: (person: PersonId) => string; at: Instant; sequence: number },
+  { markOf, at }: { markOf: (person: PersonId) => string; at: Instant; sequence?: number },
 ): LinkState {
   const step = approval.steps[link.step];
   if (step === undefined || isDeleted(approval)) return { type: 'not-found' };
@@ -75,18 +75,12 @@ export function linkStateOf(
 
   const decidedSeat = step.approvers.find((approver) => approver.left === undefined && deciderOf(approver) === person);
   if (decidedSeat?.decision !== undefined) {
-    // `decide` is pure, so this only asks the rules whether an undo would be accepted.
-    const trialWithdrawal = decide(
-      approval,
-      { type: 'withdraw', by: person, step: link.step },
-      { at, sequence: sequence + 1 },
-    );
     return {
       type: 'used',
       person,
       step,
       decision: decidedSeat.decision,
-      mayWithdraw: trialWithdrawal.ok,
+      mayWithdraw: undoOffer(approval, person, { step: link.step, at }) !== undefined,
       inPlaceOf: decidedSeat.id === person ? undefined : decidedSeat.id,
     };
   }
@@ -104,9 +98,8 @@ function undecidedState(
   const followsStep = keepsWaiting(approval, approval.steps[stepIndex]) || silenceClockOf(approval.steps[stepIndex]);
   if (isPastExpiry && !followsStep) return { type: 'expired' };
 
-  const seat = seatOf(approval, person, { at, only: stepIndex });
-  if (!seat.ok) return { type: BLOCKED_BY[seat.error] ?? 'no-longer-asked' };
-  if (approval.outdatedAt !== undefined) return { type: 'outdated' };
+  const seat = decisionOfferOrRefusal(approval, person, { step: stepIndex, at });
+  if (!seat.ok) return { type: seat.error === 'outdated' ? 'outdated' : (BLOCKED_BY[seat.error] ?? 'no-longer-asked') };
 
   const { step, approver } = seat.value;
   return {

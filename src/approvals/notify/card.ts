@@ -4,9 +4,9 @@ import { readsFromOutside } from '../../messaging/core/stored-access';
 import type { Phrase } from '../../messaging/templates/phrase';
 import type { Review } from '../../messaging/templates/review';
 import { type ChangeSection, listsChanges, sectionsAsReadBy } from '../../site/subjects/core/comparison/change-section';
-import { internalQuestionRefusal } from '../core/commands/questions';
 import { closingVersionOf } from '../core/content/page-versions';
 import type { Approval, Step } from '../core/model';
+import { decisionOffer, questionOffer, reassignOffer } from '../core/offers/offers';
 import { fieldsNaming, isOwnRequest, type Seat } from '../core/steps/seat';
 import { questionRemarks, type Remark, type RemarkReader, remarksOf } from './remarks';
 import type { OfferedActions } from './slack/buttons';
@@ -100,9 +100,9 @@ export function cardOf(approval: Approval, reader: CardReader): ApprovalCard {
       ...abstentionNotes(seat, reader.asOf !== undefined),
     ],
     offers: {
-      decide: step,
-      reassign: isOwnSeat && !approver.isEditor,
-      ask: !isOutside && internalQuestionRefusal(approval, id) === undefined,
+      decide: decisionOffer(approval, id, { step: seat.index })?.step,
+      reassign: reassignOffer(approval, id, { step: seat.index }),
+      ask: isOutside ? undefined : questionOffer(approval, id, { step: seat.index }),
       isChanged: change?.isSinceAsked,
       hasChanges: listsChanges(sections),
       // The earlier approvals that a rejection would overrule.

@@ -1,11 +1,11 @@
-import { type Instant, isExternal, type PersonId } from '../../base/shared/brand';
+import type { Instant, PersonId } from '../../base/shared/brand';
 import { peopleText, type TextWithPeople } from '../../base/shared/text/with-people';
 import { type Notification, ownTopicOf } from '../../messaging/core/model';
 import { ARCHIVE_NAMES } from '../../site/subjects/core/archives';
-import { mayRestart } from '../core/authority';
 import { questionAt } from '../core/commands/questions';
 import { isDirect } from '../core/direct';
 import type { Approval, Step } from '../core/model';
+import { requestAgainOffer } from '../core/offers/offers';
 import { isVetoed } from '../core/steps/quorum';
 import { awaitedIn, awaitsModerator, isEveryoneAway } from '../core/steps/vote';
 import type { ApprovalTurn, TurnTask } from '../core/turns/turn';
@@ -119,7 +119,7 @@ function stuckDetails(approval: Approval, step: Step, reader: PersonId): Details
   if (approval.listing?.replacedBy !== undefined && reader === approval.requester)
     return { cause, action: 'cancel', remedy: cancelReplacedText('reader') };
   if (awaitsCancelling(approval, step)) return { cause, fix: 'cancel', needsAdmin: true, remedy: cancelReplacedText };
-  if (stuck.editors.length > 0 && approval.startObstacle === undefined && mayVouch(approval, reader))
+  if (stuck.editors.length > 0 && mayVouch(approval, reader) && requestAgainOffer(approval, reader))
     return { cause, action: 'vouch', remedy: 'Read the changes. If you agree with them, request approval again.' };
   const vouchers = availableVouchers(approval, step);
   if (vouchers.length > 0)
@@ -145,8 +145,7 @@ function restartDetails(approval: Approval, turn: ApprovalTurn): Details {
   const { who: reader, task, passed } = turn;
   const obstacle = obstacleText(approval);
   if (obstacle !== undefined) return { ...withoutRestart(approval, reader), cause: [obstacle.replace(/\.$/, '')] };
-  if (mayVouch(approval, reader)) return { action: 'vouch' };
-  if (!isExternal(reader) && mayRestart(approval, { id: reader })) return { action: 'restart' };
+  if (requestAgainOffer(approval, reader)) return { action: mayVouch(approval, reader) ? 'vouch' : 'restart' };
   const advice = adviceWithoutRestart(approval, turn);
   if (passed) return { advice };
   const text =

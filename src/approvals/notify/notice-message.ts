@@ -1,7 +1,7 @@
 import { ownTopicOf } from '../../messaging/core/model';
 import type { Phrase } from '../../messaging/templates/phrase';
-import { canRemindIn } from '../core/deadlines/reminding';
 import type { Step } from '../core/model';
+import { type Offer, reminderOffer } from '../core/offers/offers';
 import { actingRequester } from '../core/steps/stand-in';
 import { isUndecided } from '../core/steps/steps';
 import type { TurnTask } from '../core/turns/turn';
@@ -27,7 +27,7 @@ export function noticeMessage(source: MessageSource, step: Step): ApprovalMessag
   if (row.isResolved) return { ...(endedEditNotice(source) ?? resolved(source)), about };
 
   const content = withAdvice(source, type.content(source, step));
-  const message = { ...content, offers: { remind: offersRemind(type, source, step), ...content.offers }, about };
+  const message = { ...content, offers: { remind: reminderIn(type, source, step), ...content.offers }, about };
   return isForRequester(type, source) ? withStandInNote(approval, message) : message;
 }
 
@@ -67,10 +67,11 @@ function subjectOrName(
 }
 
 /** The requester can remind undecided approvers, but only from a notice with an `end`, which removes the button. */
-function offersRemind(type: NoticeType, { approval, row }: MessageSource, step: Step): boolean {
+function reminderIn(type: NoticeType, { approval, row }: MessageSource, step: Step): Offer<'remind'> | undefined {
   const requester = actingRequester(approval);
-  if (row.recipient !== requester || isForwarded(row) || endCheckOf(type, approval) === undefined) return false;
-  return !outlastsStep(type) && step.approvers.some(isUndecided) && canRemindIn(approval, row.step, requester);
+  if (row.recipient !== requester || isForwarded(row) || endCheckOf(type, approval) === undefined) return undefined;
+  if (outlastsStep(type) || !step.approvers.some(isUndecided)) return undefined;
+  return reminderOffer(approval, { id: requester }, { step: row.step });
 }
 
 /** A fault that holds up no step, such as a refused write, stands until it is repaired. */

@@ -2,10 +2,10 @@ import type { AccountId } from '../../base/shared/brand';
 import { err, ok, type Result } from '../../base/shared/result';
 import { fingerprintOf, fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
 import type { SubjectState } from '../../site/subjects/core/model';
-import { may } from '../core/authority';
 import { start } from '../core/commands/start';
 import type { Definition } from '../core/definition';
 import type { Approval } from '../core/model';
+import { restartRefusal } from '../core/offers/restart-check';
 import { type CarriedOver, carriedOver } from '../core/steps/chosen';
 import { askedAgainBy, leavesNoApprover } from '../core/turns/asking-editors';
 import { hasSharedTurn, restartedBy, turnRequestIdOf, withPeopleOf } from '../core/turns/next-request';
@@ -81,7 +81,8 @@ export async function restart(
   const { requestId, successor } = await findSuccessor(deps, approval, request);
   // A repeated call skips the permission check, because an editor loses the right to restart by using it.
   const isRepeated = successor?.state.restart?.by === by;
-  if (!isRepeated && !may(approval, { id: by, role }, 'restart')) return refuse('not-the-requester');
+  if (!isRepeated && restartRefusal(approval, { id: by, role }) === 'not-the-requester')
+    return refuse('not-the-requester');
   if (successor) return successor.state.status === 'pending' ? ok(successor) : err(ALREADY_RESTARTED);
   const vouchingRefusal = refusalToVouch(approval, { by, editMark }, cause);
   if (vouchingRefusal !== undefined) return err(vouchingRefusal);

@@ -16,6 +16,7 @@ import { hasSeen } from '../core/content/seen';
 import { isForCustomer } from '../core/customer';
 import { questionsOwedBy } from '../core/deadlines/reminding';
 import type { Approval, DecisionKind } from '../core/model';
+import { decisionOffer } from '../core/offers/offers';
 import { principalsOf, seatOf } from '../core/steps/seat';
 import { actingRequester } from '../core/steps/stand-in';
 import { readersOf } from '../core/steps/steps';
@@ -186,8 +187,7 @@ async function renderDetailsForm(
   const allowed = await checkDetailsAccess(approval, { by, message }, formContext);
   if (!allowed.ok) return allowed;
   const view = allowed.value;
-  const seat = seatOf(approval, by, { at });
-  const card = cardOf(view, { id: by, seat: seat.ok && approval.outdatedAt === undefined ? seat.value : undefined });
+  const card = cardOf(view, { id: by, seat: decisionOffer(approval, by, { at }) });
   const named = [...new Set([...peopleInTimeline(view), ...namedInChanges(card.sections)])];
   const [people, comments] = await Promise.all([findPeople(named), loadComments(approval.id)]);
   return ok(renderDetails(view, { people, comments, at }, card));

@@ -16,9 +16,10 @@ import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { unknownAccessOrOutageText, unknownAccessText, type View } from '../../site/subjects/core/view';
 import { seenInRequest } from '../core/content/seen';
 import { stepOverdueSince } from '../core/deadlines/overdue';
-import { canRemindIn } from '../core/deadlines/reminding';
+import { canRemindIn, questionsOwedBy } from '../core/deadlines/reminding';
 import { isDirect } from '../core/direct';
 import type { Approval, OpenStep, ReturnedStep } from '../core/model';
+import { answerOffer, reminderOffer, requestAgainOffer } from '../core/offers/offers';
 import { hasLostSeat, hasOutsideSeat } from '../core/steps/outsiders';
 import { principalsOf } from '../core/steps/seat';
 import { isPortalRequest } from '../core/steps/stand-in';
@@ -174,7 +175,7 @@ export function toTask(waiting: ViewForSlack<WaitingApproval>, account: AccountI
     // The Read button shares a row with the others, to stay within App Home's limit on blocks.
     buttons(behavior, timeZone) {
       if (!card?.offers.decide || waiting.type !== 'decide')
-        return [...(canDecideInSlack(behavior) ? followUpButtons(waiting) : []), openButton(subject)];
+        return [...(canDecideInSlack(behavior) ? followUpButtons(waiting, account) : []), openButton(subject)];
       return [
         ...readButtons(subject, waiting.token, card.offers, behavior),
         ...messageButtons(subject, waiting.token, { ...card.offers, timeZone }, behavior),
@@ -208,13 +209,15 @@ function holdUpFacts(waiting: View<WaitingApproval>): readonly string[] {
 }
 
 /** These act like the buttons of the turn's notice. */
-function followUpButtons(waiting: View<WaitingApproval>): Button[] {
+function followUpButtons(waiting: View<WaitingApproval>, account: AccountId): Button[] {
   if (waiting.type !== 'follow-up' || waiting.token === undefined) return [];
   const { approval, action, token } = waiting;
-  if (action === 'answer') return [button('answer-question', token)];
-  return action === 'restart' || action === 'vouch'
-    ? [restartButton(approval.subject, token, { endsEarlier: keepsEarlier(approval) })]
-    : [];
+  if (action === 'answer') {
+    const [question] = questionsOwedBy(approval, account);
+    return answerOffer(approval, account, question) ? [button('answer-question', token)] : [];
+  }
+  const offer = action === 'restart' || action === 'vouch' ? requestAgainOffer(approval, account) : undefined;
+  return offer ? [restartButton(approval.subject, token, { ...offer, endsEarlier: keepsEarlier(approval) })] : [];
 }
 
 function cardLines(approval: Approval, card: ApprovalCard): readonly Sentence[] {
@@ -247,6 +250,7 @@ export function toRequest(approval: ViewForSlack<Approval>): OwnRequest {
   );
   const step = steps[index];
   const isOpen = step?.status === 'open';
+  const remind = approval.access === 'yes' ? reminderOffer(approval, { id: requester }, { step: index }) : undefined;
   const wait = approval.status === 'pending' ? waitStateOf(approval) : undefined;
   const state = wait === undefined || wait.holdUp === 'waiting' ? [] : [HOLD_UP_LABELS[wait.holdUp]];
   return {
@@ -258,9 +262,7 @@ export function toRequest(approval: ViewForSlack<Approval>): OwnRequest {
     isPaused: approval.subjectClosedAt !== undefined,
     waitsForOthers: wait !== undefined && waitsForOthers(wait, approval.requester),
     buttons: (behavior) => [
-      ...(isOpen && approval.access === 'yes' && canDecideInSlack(behavior)
-        ? [remindButton(subject, partToken(id, index))]
-        : []),
+      ...(remind && canDecideInSlack(behavior) ? [remindButton(subject, partToken(id, index), remind)] : []),
       openButton(subject),
     ],
   };

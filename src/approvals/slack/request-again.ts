@@ -6,8 +6,7 @@ import { err, ok } from '../../base/shared/result';
 import { shortNameOf } from '../../messaging/blocks/elements';
 import { escapeMrkdwn } from '../../messaging/blocks/limits';
 import type { ClickOutcome } from '../../messaging/bridge/engine';
-import { mayVouch } from '../core/turns/vouching';
-import { needsNewApproval } from '../core/verdict/follow-up';
+import { isRequestAgainDue } from '../core/offers/restart-check';
 import { listingsInSeries } from '../core/verdict/series';
 import { restart } from '../panel/restart';
 import type { ApprovalServices } from '../services';
@@ -47,8 +46,7 @@ export async function requestAgain(
   const isReplaced = listed.listing.replacedBy !== undefined;
   // An earlier run may have stopped between cancelling this approval and starting the next.
   const isHalfDone = approval.status === 'cancelled' && approval.cancelled === 'restarted' && !isReplaced;
-  if (!needsNewApproval(listed) && !mayVouch(listed, by) && !isHalfDone)
-    return refuseAs(isReplaced ? 'already-restarted' : 'unchanged');
+  if (!isRequestAgainDue(listed, by) && !isHalfDone) return refuseAs(isReplaced ? 'already-restarted' : 'unchanged');
 
   const result = await restart(services, { stored, state, by, request: `slack:${notice}`, editMark }, cause);
   if (!result.ok) return refuse(result.error.code, result.error.message);

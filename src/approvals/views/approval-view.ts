@@ -11,15 +11,17 @@ import { foreseenInstead, type NotAsked, notAskedIn } from '../core/cover/not-as
 import { overdueSince } from '../core/deadlines/overdue';
 import { isDirect } from '../core/direct';
 import type { AdminRole, Approval, Approver, ClosedStep, Decision, Step } from '../core/model';
+import { decisionOffer } from '../core/offers/offers';
+import { isRequestAgainDue } from '../core/offers/restart-check';
 import { extraApprovers, tally } from '../core/steps/quorum';
-import { type Seat, seatOf } from '../core/steps/seat';
+import type { Seat } from '../core/steps/seat';
 import { awayUntil } from '../core/steps/stand-in';
 import { currentApprovers, isUndecided } from '../core/steps/steps';
 import { countVotes } from '../core/steps/vote';
 import { isRunning } from '../core/steps/waiting';
 import { withShownReasons } from '../core/turns/editor-seats';
 import { lacksRequester } from '../core/turns/requester-turns';
-import { editMarkOf, mayVouch } from '../core/turns/vouching';
+import { editMarkOf } from '../core/turns/vouching';
 import { stuckCauseIn, waitStateOf } from '../core/turns/wait-state';
 import { keepsEarlier, needsNewApproval } from '../core/verdict/follow-up';
 import { excludedText, pauseText, requesterGoneText, UNREADABLE } from '../core/words';
@@ -150,9 +152,7 @@ function toQuestionView(
 
 /** The seat in which the viewer can decide now, if any. */
 function decidingSeatOf(approval: Approval, { viewer, may, at }: ApprovalContext): Seat | undefined {
-  if (viewer === undefined || may.decide === undefined) return undefined;
-  const seat = seatOf(approval, viewer, { at });
-  return seat.ok ? seat.value : undefined;
+  return viewer && may.decide && decisionOffer(approval, viewer, { at });
 }
 
 function pausedText(approval: Approval): string | undefined {
@@ -170,7 +170,7 @@ const restartView = (
   viewer?: PersonId,
 ): Pick<ApprovalView, 'editMark' | 'awaitsRestart' | 'keepsEarlier'> => ({
   editMark: editMarkOf(approval),
-  awaitsRestart: needsNewApproval(approval) || (viewer && mayVouch(approval, viewer)) || undefined,
+  awaitsRestart: (viewer ? isRequestAgainDue(approval, viewer) : needsNewApproval(approval)) || undefined,
   keepsEarlier: keepsEarlier(approval) || undefined,
 });
 

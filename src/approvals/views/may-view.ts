@@ -1,14 +1,13 @@
-import { type Instant, type PersonId, toAccountId, toExternalId } from '../../base/shared/brand';
+import { type Instant, type PersonId, toExternalId } from '../../base/shared/brand';
 import { isSameJson } from '../../base/shared/same-json';
 import { undoableUntil } from '../core/approval';
-import { JIRA_ADMIN, may, mayRestart } from '../core/authority';
-import type { ApprovalCommand, ApprovalRefusal } from '../core/command';
+import { JIRA_ADMIN, may } from '../core/authority';
+import type { ApprovalCommand } from '../core/command';
 import { seenOf } from '../core/content/seen';
 import { isForCustomer } from '../core/customer';
-import { decide } from '../core/decide';
 import type { Approval, CommandCaller, Step } from '../core/model';
-import { seatOf } from '../core/steps/seat';
-import { deciderOf } from '../core/steps/steps';
+import { ANY_TEXT, ANYONE, decisionOffer, restartOffer, undoOffer } from '../core/offers/offers';
+import { commandOffer } from '../core/offers/trial';
 import { reassignableIn } from '../core/steps/vacancies';
 import { resultOf } from '../core/steps/vote';
 import { cardOf } from '../notify/card';
@@ -16,22 +15,15 @@ import { FIXES, type Fix } from '../notify/words/advice';
 import { toDecideView } from './card-view';
 import type { AllowedActionsView, TiedOption } from './contract';
 
-/** Placeholders for a person who has yet to be chosen. No account has this ID or address. */
-const PLACEHOLDER = toAccountId('placeholder');
+/** Stands for an address that has yet to be entered. */
 const EXTERNAL_PLACEHOLDER = toExternalId('placeholder@baton.invalid');
 /** Sample input for the trial commands, so that none is refused for what the viewer has yet to enter. */
 const LATER_DATE = { at: Number.MAX_SAFE_INTEGER, timeZone: 'UTC' };
-const VALID_INPUT = { active: true, reason: 'because' };
-
-/** Tries a command without any effect. Undefined if the rules accept it. */
-export function refusalOf(approval: Approval, command: ApprovalCommand, at: Instant): ApprovalRefusal | undefined {
-  const result = decide(approval, command, { at, sequence: Number.MAX_SAFE_INTEGER });
-  return result.ok ? undefined : result.error;
-}
+const VALID_INPUT = { active: true, reason: ANY_TEXT };
 
 /** Tries each command against the real rules, so that only permitted actions are offered. */
 export function allowedActionsOf(approval: Approval, by: CommandCaller, at: Instant): AllowedActionsView {
-  const accepts = (command: ApprovalCommand) => refusalOf(approval, command, at) === undefined;
+  const accepts = (command: ApprovalCommand) => commandOffer(approval, command, at) !== undefined;
   const steps = approval.steps.map((step, index) => ({ step, index }));
   const stepsAccepting = (toCommand: (step: number) => ApprovalCommand) =>
     steps.filter(({ index }) => accepts(toCommand(index))).map(({ index }) => index);
@@ -41,30 +33,28 @@ export function allowedActionsOf(approval: Approval, by: CommandCaller, at: Inst
 
   const remove = seatsAccepting((step, who) => ({ type: 'remove-approver', by, step, who }));
   const removesOnlyAsAdmin = remove.length > 0 && !may(approval, { id: by.id }, 'remove');
-  const [ask] = stepsAccepting((step) => ({ type: 'ask', by: by.id, step, comment: VALID_INPUT.reason }));
+  const [ask] = stepsAccepting((step) => ({ type: 'ask', by: by.id, step, comment: ANY_TEXT }));
   const [resubmit] = stepsAccepting((step) => ({ type: 'resubmit', by, step, seen: approval.basis }));
   return {
     ...decideView(approval, by, at),
-    ...withdrawView(approval, by, accepts),
+    ...withdrawView(approval, by, at),
     resubmit: resubmit === undefined ? undefined : { step: resubmit },
     ...closeVoteView(approval, by, accepts),
     ask: ask === undefined ? undefined : { step: ask, isPublic: isForCustomer(approval, 'ask') || undefined },
     answer: approval.questions
       ?.map(({ sequence }) => sequence)
-      .filter((question) =>
-        accepts({ type: 'answer', by: by.id, role: by.role, question, comment: VALID_INPUT.reason }),
-      ),
+      .filter((question) => accepts({ type: 'answer', by: by.id, role: by.role, question, comment: ANY_TEXT })),
     remind: stepsAccepting((step) => ({ type: 'remind', by, step })),
-    reassign: seatsAccepting((step, from) => ({ type: 'reassign', by, step, from, to: PLACEHOLDER, ...VALID_INPUT })),
+    reassign: seatsAccepting((step, from) => ({ type: 'reassign', by, step, from, to: ANYONE, ...VALID_INPUT })),
     remove: remove.length === 0 ? undefined : remove,
     removalNeedsReason: removesOnlyAsAdmin || undefined,
     moveDueDate: accepts({ type: 'move-due-date', by, due: LATER_DATE }) || undefined,
-    addTo: stepsAccepting((step) => ({ type: 'add-approver', by, step, who: PLACEHOLDER, ...VALID_INPUT })),
+    addTo: stepsAccepting((step) => ({ type: 'add-approver', by, step, who: ANYONE, ...VALID_INPUT })),
     askByAddress: steps.some(({ index }) =>
       accepts({ type: 'add-approver', by, step: index, who: EXTERNAL_PLACEHOLDER, ...VALID_INPUT }),
     ),
     cancel: accepts({ type: 'cancel', by }),
-    restart: mayRestart(approval, by) && approval.startObstacle === undefined,
+    restart: restartOffer(approval, by) !== undefined,
     archive: approval.status !== 'pending' && accepts({ type: 'shelve', by, as: 'archived' }),
     unarchive: accepts({ type: 'shelve', by, as: 'none' }),
     delete: accepts({ type: 'shelve', by, as: 'deleted' }),
@@ -107,26 +97,15 @@ export function mayApplyFix(
 type CommandPredicate = (command: ApprovalCommand) => boolean;
 
 function decideView(approval: Approval, { id }: CommandCaller, at: Instant): Pick<AllowedActionsView, 'decide'> {
-  const seat = seatOf(approval, id, { at });
-  if (!seat.ok || approval.outdatedAt !== undefined) return {};
-  const card = cardOf(approval, { id, seat: seat.value });
-  return { decide: { step: seat.value.index, ...toDecideView(approval, seat.value, card) } };
+  const seat = decisionOffer(approval, id, { at });
+  if (seat === undefined) return {};
+  return { decide: { step: seat.index, ...toDecideView(approval, seat, cardOf(approval, { id, seat })) } };
 }
 
 /** The latest decision that can be taken back. */
-function withdrawView(
-  approval: Approval,
-  { id }: CommandCaller,
-  accepts: CommandPredicate,
-): Pick<AllowedActionsView, 'withdraw'> {
+function withdrawView(approval: Approval, { id }: CommandCaller, at: Instant): Pick<AllowedActionsView, 'withdraw'> {
   const [newest] = approval.steps
-    .flatMap((step, index) => {
-      const decisions = step.approvers.flatMap((approver) =>
-        deciderOf(approver) === id ? (approver.decision ?? []) : [],
-      );
-      return decisions.map((decision) => ({ step, index, decision }));
-    })
-    .filter(({ index }) => accepts({ type: 'withdraw', by: id, step: index }))
+    .flatMap((_, step) => undoOffer(approval, id, { step, at }) ?? [])
     .sort((one, other) => other.decision.sequence - one.decision.sequence);
   if (newest === undefined) return {};
 

@@ -4,7 +4,14 @@ import { may, mayMakeOutsiders, type Role, roleForGivingSeat } from '../authorit
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { withoutNeedlessInstead } from '../cover/instead';
 import { MAX_PEOPLE } from '../definition';
-import { type Approval, type CommandCaller, MAX_REASON_CHARS, type OpenStep, type PendingApproval } from '../model';
+import {
+  type Approval,
+  type Approver,
+  type CommandCaller,
+  MAX_REASON_CHARS,
+  type OpenStep,
+  type PendingApproval,
+} from '../model';
 import { objectorsOf } from '../steps/chosen';
 import { hasSeatHere } from '../steps/foreign-seats';
 import { countSeats, hasEmptySeat } from '../steps/quorum';
@@ -52,6 +59,35 @@ export function reassign(
   command: CommandOf<'reassign'>,
   at: Instant,
 ): Result<ApprovalTransition, ApprovalRefusal> {
+  const { by, step: index, from, to, reason } = command;
+  const checked = checkReassignment(approval, command, at);
+  if (!checked.ok) return checked;
+  const { step, seat, giver } = checked.value;
+
+  const handover = {
+    to,
+    by: by.id,
+    reason,
+    round: firstRoundOf(step, to, at),
+    space: spaceOf(approval, giver),
+    byAdmin: allowsOutsider(approval, step, by) || undefined,
+  };
+  const handed = handOver(step, seat, handover, at);
+  const changed = coveredLeaversIn(step).includes(from) ? withoutNeedlessInstead(approval, index, handed, at) : handed;
+  const next = withChangedApprovers(approval, command, changed);
+  const evaluated = reevaluateStep(next, index, { at, by: SYSTEM });
+  return ok({
+    next: evaluated.next,
+    events: [{ type: 'approver.reassigned', step: index, by: by.id, from, to, reason }, ...evaluated.events],
+  });
+}
+
+/** Returns the seat to hand over, and the role in which the caller gives it. */
+export function checkReassignment(
+  approval: PendingApproval,
+  command: CommandOf<'reassign'>,
+  at: Instant,
+): Result<{ step: OpenStep; seat: Approver; giver: Role | 'approver' }, ApprovalRefusal> {
   const { by, step: index, from, to, active, reason } = command;
   const found = findOpenStep(approval, index, at);
   if (!found.ok) return found;
@@ -66,24 +102,7 @@ export function reassign(
   // The requester must not get around a rejection or a request for changes by swapping the person who made it.
   if (giver.value === 'direct-requester' && objectorsOf(approval).includes(from)) return err('has-objected');
   const refusal = refusalOfChoice(approval, step, { who: to, active, reason });
-  if (refusal !== undefined) return err(refusal);
-
-  const handover = {
-    to,
-    by: by.id,
-    reason,
-    round: firstRoundOf(step, to, at),
-    space: spaceOf(approval, giver.value),
-    byAdmin: allowsOutsider(approval, step, by) || undefined,
-  };
-  const handed = handOver(step, seat, handover, at);
-  const changed = coveredLeaversIn(step).includes(from) ? withoutNeedlessInstead(approval, index, handed, at) : handed;
-  const next = withChangedApprovers(approval, command, changed);
-  const evaluated = reevaluateStep(next, index, { at, by: SYSTEM });
-  return ok({
-    next: evaluated.next,
-    events: [{ type: 'approver.reassigned', step: index, by: by.id, from, to, reason }, ...evaluated.events],
-  });
+  return refusal === undefined ? ok({ step, seat, giver: giver.value }) : err(refusal);
 }
 
 /**

@@ -4,7 +4,7 @@ import type { Phrase } from '../../../messaging/templates/phrase';
 import { joinPhrases, phrase } from '../../../messaging/templates/phrase';
 import { headingOnly, listsChanges } from '../../../site/subjects/core/comparison/change-section';
 import type { Step } from '../../core/model';
-import { readerSeat } from '../../core/steps/seat';
+import { decisionOffer, questionOffer } from '../../core/offers/offers';
 import { isUndecided, roundOf } from '../../core/steps/steps';
 import { awaitsModerator } from '../../core/steps/vote';
 import { lateFileNotes, pastRejectionNotes, restartNotes } from '../remarks';
@@ -66,8 +66,8 @@ function stepMessage(source: MessageSource, step: Step): ApprovalMessage {
     });
   }
   const waiting = undecided.map(({ id }) => id);
-  const delegates = [...new Set(undecided.flatMap((approver) => approver.delegates.map(({ id }) => id)))].filter(
-    (id) => readerSeat(approval, id, row.step).ok,
+  const delegates = [...new Set(undecided.flatMap((approver) => approver.delegates.map(({ id }) => id)))].filter((id) =>
+    decisionOffer(approval, id, { step: row.step }),
   );
   const message = say(source, 'channel-request', {
     again: row.round > 0,
@@ -76,8 +76,8 @@ function stepMessage(source: MessageSource, step: Step): ApprovalMessage {
     waiting: listPhrase(entriesFor(waiting, row.audience), Number.POSITIVE_INFINITY),
     delegates: listPhrase(entriesFor(delegates), MAX_NAMED),
   });
-  // Offer no decision if only external approvers remain, because they decide by email.
-  const decide = [...waiting, ...delegates].every(isExternal) ? undefined : step;
+  // All share the post's buttons, so it has those that work for anyone. External approvers decide by email.
+  const colleagues = [...waiting, ...delegates].filter((id) => !isExternal(id));
   return {
     ...message,
     notes: [
@@ -86,8 +86,16 @@ function stepMessage(source: MessageSource, step: Step): ApprovalMessage {
       ...(row.hidden ? [] : backgroundNotes(source)),
       ...closureNotes(approval),
     ],
-    offers: { decide, ask: decide !== undefined },
+    offers: {
+      decide: firstOfferAmong(colleagues, (id) => decisionOffer(approval, id, { step: row.step })?.step),
+      ask: firstOfferAmong(colleagues, (id) => questionOffer(approval, id, { step: row.step })),
+    },
   };
+}
+
+function firstOfferAmong<T>(people: readonly PersonId[], offerTo: (id: PersonId) => T | undefined): T | undefined {
+  const person = people.find((id) => offerTo(id) !== undefined);
+  return person && offerTo(person);
 }
 
 /** The post may be all that an approver reads. It says what has happened so far, but quotes no one. */

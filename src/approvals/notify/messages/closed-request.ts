@@ -3,9 +3,9 @@ import { requestRoundOf } from '../../../messaging/core/replaced';
 import { readsFromOutside } from '../../../messaging/core/stored-access';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { undoableUntil } from '../../core/approval';
-import { withdraw } from '../../core/commands/withdraw';
 import { customerOf } from '../../core/customer';
-import type { Approval, Decision, Step } from '../../core/model';
+import type { Approval, Step } from '../../core/model';
+import { undoOffer } from '../../core/offers/offers';
 import { keepsSeatForLater } from '../../core/steps/foreign-seats';
 import { decisionOf } from '../../core/steps/seat';
 import { actingRequester } from '../../core/steps/stand-in';
@@ -37,8 +37,8 @@ export const isFromReadersLatestRound = ({ row }: MessageSource, step: Step, rea
 export function closedRequest(source: MessageSource, step: Step, reader: PersonId): ApprovalMessage {
   const { approval } = source;
   const isLatest = isFromReadersLatestRound(source, step, reader);
-  const undoable = isLatest ? undoableDecision(source, step, reader) : undefined;
-  const undoDeadline = undoable && 'closedAt' in step ? undoableUntil(approval, undoable) : undefined;
+  const undo = isLatest ? undoOffer(approval, reader, { step: source.row.step }) : undefined;
+  const undoDeadline = undo && 'closedAt' in step ? undoableUntil(approval, undo.decision) : undefined;
   const card = cardOf(approval, { id: reader });
   const isResultObvious = approval.status === 'pending' && isPassedBy(step, reader);
   const result = isResultObvious ? [] : resultNotes(step, reader);
@@ -57,7 +57,7 @@ export function closedRequest(source: MessageSource, step: Step, reader: PersonI
       ...stepFacts(source),
       ...(undoDeadline === undefined ? [] : [phrase`You can undo your decision until ${{ at: undoDeadline }}`]),
     ],
-    offers: { undo: undoable !== undefined },
+    offers: { undo },
   };
 }
 
@@ -189,15 +189,4 @@ function nextActionText(source: MessageSource, step: Step): Phrase {
   return waiting.length === 0
     ? ['The approval is still open.']
     : phrase`Waiting for ${namesFor(row.recipient, waiting)}.`;
-}
-
-/**
- * The reader's decision, if a trial run of the undo command succeeds. Rendering has no clock, so the trial runs at the
- * time of the decision, or at the last undo limit that the record knows to have passed (`undoEndedAt`).
- */
-function undoableDecision({ approval, row }: MessageSource, step: Step, reader: PersonId): Decision | undefined {
-  const decision = decisionOf(step, reader);
-  const at = Math.max(decision?.at ?? 0, approval.undoEndedAt ?? 0);
-  const undone = decision && withdraw(approval, { type: 'withdraw', by: reader, step: row.step }, { ...decision, at });
-  return undone?.ok ? decision : undefined;
 }

@@ -5,7 +5,6 @@ import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { StepDoubt } from '../../../site/subjects/core/doubts';
 import type { Effect } from '../../../site/subjects/core/model';
 import { expectedEffects } from '../../core/approval';
-import { mayRestart } from '../../core/authority';
 import { answererOf, awaitsAnswer, type Question, questionAt } from '../../core/commands/questions';
 import { uncheckedText } from '../../core/content/unchecked';
 import { inabilityOf, runningDelegatesOf } from '../../core/cover/inability';
@@ -13,9 +12,9 @@ import { customerOf, isShownToCustomer } from '../../core/customer';
 import { standingObjectionIn } from '../../core/deadlines/objections';
 import { isDirect } from '../../core/direct';
 import type { Approval, ClosedApproval, OpenStep, Step } from '../../core/model';
+import { answerOffer, decisionOffer, requestAgainOffer } from '../../core/offers/offers';
 import { currentDecisionsOf } from '../../core/steps/decisions';
 import { type RemarkRef, remarksOfPastRounds } from '../../core/steps/remarks';
-import { readerSeat } from '../../core/steps/seat';
 import type { ApproverAbsence } from '../../core/steps/stand-in';
 import { changeRequestIn } from '../../core/steps/steps';
 import { awaitedIn, awaitsModerator } from '../../core/steps/vote';
@@ -84,10 +83,10 @@ export function question(source: MessageSource): ApprovalMessage {
         ...sharingNotes(source, 'answer'),
         ...silenceNotes(approval.steps[asked.step]),
       ],
-      offers: { answer: true },
+      offers: { answer: answerOffer(approval, row.recipient, asked) },
     };
   const type = asked?.answer === undefined ? 'question-closed' : 'question-answered';
-  return { ...say(source, type, values), notes: [], offers: { answer: false } };
+  return { ...say(source, type, values), notes: [] };
 }
 
 /** The reader's turns to answer the questions that were asked before this reminder. It is resolved once none is left. */
@@ -107,7 +106,7 @@ export function questionReminder(source: MessageSource): ApprovalMessage {
     ...silenceNotes(approval.steps[inStep.row.step]),
     ...(turn?.passed ? [passedOnNote(approval, turn)] : []),
   ];
-  const message = { ...say(inStep, 'question-reminder'), notes, offers: { remind: false } };
+  const message = { ...say(inStep, 'question-reminder'), notes, offers: { remind: undefined } };
   return withOpenQuestions(source, turn?.passed ? message : withStandInNote(approval, message));
 }
 
@@ -126,8 +125,8 @@ export function answer(source: MessageSource): ApprovalMessage {
   const { approval, row, comments } = source;
   const asked = questionAt(approval, eventSequence(row));
   const answerer = answererOf(approval, asked);
-  const mayDecide =
-    asked !== undefined && approval.outdatedAt === undefined && readerSeat(approval, asked.by, asked.step).ok;
+  const review = asked && decisionOffer(approval, asked.by, { step: asked.step })?.step;
+  const mayDecide = review !== undefined;
   if (!asked?.isInternal) return say(source, 'answer', { ...questionValues(source), requester: answerer, mayDecide });
   // The asker has lost access since, and the answer was written for people who can open the subject.
   if (readsFromOutside(row)) return say(source, 'answer-colleague', { person: answerer });
@@ -135,7 +134,7 @@ export function answer(source: MessageSource): ApprovalMessage {
   const wholeAnswer = asked.answer && comments?.get(asked.answer.sequence);
   return {
     ...say(source, 'answer-colleague', { question: comments?.get(asked.sequence), person: answerer, wholeAnswer }),
-    offers: { review: mayDecide },
+    offers: { review },
   };
 }
 
@@ -211,7 +210,7 @@ export function oneRejection(source: MessageSource): ApprovalMessage {
   // The notice only reports an event, so it has no Remind.
   return {
     ...say(source, 'one-rejection', { person, comment: comments?.get(eventSequence(row)) }),
-    offers: { remind: false },
+    offers: { remind: undefined },
   };
 }
 
@@ -342,8 +341,9 @@ export const withRestart =
     if (approval.startObstacle !== undefined) return advised(obstacleAdvice(source));
     const id = row.recipient;
     if (id === undefined || isExternal(id) || !needsNewApproval(approval)) return message;
-    if (!mayRestart(approval, { id })) return advised(whomToAsk(source));
-    const restart = { endsEarlier: keepsEarlier(approval), isEarly: row.topic === 'edit-waiting' };
+    const offer = requestAgainOffer(approval, id);
+    if (offer === undefined) return advised(whomToAsk(source));
+    const restart = { ...offer, endsEarlier: keepsEarlier(approval), isEarly: row.topic === 'edit-waiting' };
     return { ...advised(howToRestart === undefined ? undefined : [howToRestart]), offers: { restart } };
   };
 

@@ -5,6 +5,7 @@ import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { openQuestionsOf, type Question, questionsOpenAtDeadline } from '../../core/commands/questions';
 import { questionsOwedBy } from '../../core/deadlines/reminding';
 import type { Approval, Step } from '../../core/model';
+import { answerOffer } from '../../core/offers/offers';
 import { awaitedIn } from '../../core/steps/vote';
 import { awaitedWithoutAskers } from '../../core/turns/wait-state';
 import { type ApprovalMessage, type MessageSource, nameFor, namesFor } from './message';
@@ -27,7 +28,8 @@ export function withOpenQuestions(source: MessageSource, message: ApprovalMessag
   const { approval, row, isEmail } = source;
   const questions = openQuestionsOf(approval);
   if (questions.length === 0 || !mayKnowOfQuestions(source)) return message;
-  const owedCount = questionsOwedBy(approval, row.recipient).length;
+  const owed = questionsOwedBy(approval, row.recipient);
+  const owedCount = owed.length;
   const whose = owedCount === questions.length ? 'your' : 'an';
   const askers = namesFor(row.recipient, askersOf(questions));
   const summary =
@@ -42,7 +44,7 @@ export function withOpenQuestions(source: MessageSource, message: ApprovalMessag
       ...(isEmail && owedCount > 0 ? [['You can answer under Approvals.']] : []),
     ],
     quotes: quotesOf(source, questions),
-    offers: { ...message.offers, answer: owedCount > 0 },
+    offers: { ...message.offers, answer: answerOffer(approval, row.recipient, owed[0]) },
   };
 }
 

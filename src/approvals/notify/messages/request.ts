@@ -6,6 +6,7 @@ import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { shortComment } from '../../../messaging/templates/variables';
 import { listsChanges } from '../../../site/subjects/core/comparison/change-section';
 import type { Approval, Step } from '../../core/model';
+import { decisionOffer } from '../../core/offers/offers';
 import { ownEarlierRemark, portalNoteFor, type RemarkRef } from '../../core/steps/remarks';
 import { principalOf, readerSeat, type Seat } from '../../core/steps/seat';
 import { currentApprovers, isEscalatedTo } from '../../core/steps/steps';
@@ -42,12 +43,12 @@ export function requestMessage(source: MessageSource, step: Step, reader: Person
   if (showsOnlyLink(row, { hasOutcome: approval.status !== 'pending' })) {
     return { ...say(source, 'replaced'), facts: stepFacts(source).slice(0, 1), offers: { newer } };
   }
-  const seat = readerSeat(approval, reader, row.step);
-  if (!seat.ok || approval.outdatedAt !== undefined) return closedRequest(source, step, reader);
+  const seat = decisionOffer(approval, reader, { step: row.step });
+  if (seat === undefined) return closedRequest(source, step, reader);
   // A reminder sent by an earlier app version has no round, so it can't offer a decision.
-  if (requestRoundOf(row) === undefined) return { ...openRequest(source, seat.value, reader), offers: {} };
+  if (requestRoundOf(row) === undefined) return { ...openRequest(source, seat, reader), offers: {} };
   return isFromReadersLatestRound(source, step, reader)
-    ? openRequest(source, seat.value, reader)
+    ? openRequest(source, seat, reader)
     : closedRequest(source, step, reader);
 }
 

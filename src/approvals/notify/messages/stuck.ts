@@ -6,6 +6,7 @@ import { isEscalationExhausted } from '../../core/deadlines/escalate';
 import { MAX_PEOPLE } from '../../core/definition';
 import { isDirect } from '../../core/direct';
 import type { DeadlockReason, ExcludedPerson, Step } from '../../core/model';
+import { requestAgainOffer } from '../../core/offers/offers';
 import { isNamingProblem } from '../../core/steps/naming-problems';
 import { isVetoed } from '../../core/steps/quorum';
 import { exclusionReason } from '../../core/steps/steps';
@@ -82,10 +83,11 @@ function stuckByEdit(source: MessageSource, step: Step, editors: readonly Person
   if (reader === undefined || !mayVouch(approval, reader))
     return { ...message, advice: [...message.advice, ...adviceNotes(source, step), ...preventionNotes(source, step)] };
   const sections = sectionsToVouchFor(approval, reader);
-  const restart = approval.startObstacle === undefined ? { endsEarlier: keepsEarlier(approval) } : undefined;
+  const offer = requestAgainOffer(approval, reader);
+  const restart = offer && { ...offer, endsEarlier: keepsEarlier(approval) };
   // A restart's record lacks the edits from before it.
   const notes = sections.length === 0 ? [['Baton can’t show what changed. Read the whole text.']] : undefined;
-  return { ...message, notes, changed: { sections, isFirst: false }, offers: { restart, remind: false } };
+  return { ...message, notes, changed: { sections, isFirst: false }, offers: { restart, remind: undefined } };
 }
 
 function adviceNotes({ approval, row }: MessageSource, step: Step): readonly Phrase[] {

@@ -9,6 +9,7 @@ import { DEFAULT_BEHAVIOR } from '../../../messaging/workspaces/model';
 import type { Subject } from '../../../site/subjects/core/model';
 import { isDecisionOffered, needsComment } from '../../core/commands/checks';
 import type { DecisionKind, Step } from '../../core/model';
+import type { Offer, StepToDecide, UndoOffer } from '../../core/offers/offers';
 import { DECISION_LABEL } from '../../core/verdict/labels';
 import type { Listing } from '../../core/verdict/series';
 import { CONFIRM_TITLE, confirmText } from '../words/changed';
@@ -32,7 +33,7 @@ const needsForm = (step: Step, kind: DecisionKind): boolean =>
 
 /** The actions that a message offers, besides opening the subject and the details. */
 export type OfferedActions = {
-  readonly decide?: Step;
+  readonly decide?: StepToDecide;
   /** Set if the content has changed since the reader was asked. */
   readonly isChanged?: boolean;
   /** Set if the "Read and decide" dialog has changes to show. */
@@ -41,16 +42,17 @@ export type OfferedActions = {
   readonly ends?: Listing['ends'];
   /** The reader's time zone, because Slack doesn't format times in a confirmation. */
   readonly timeZone?: string;
-  readonly reassign?: boolean;
-  readonly ask?: boolean;
-  readonly answer?: boolean;
+  readonly reassign?: Offer<'reassign'>;
+  readonly ask?: Offer<'ask'>;
+  readonly answer?: Offer<'answer'>;
   /** Leads from a notice back to the request, in the "Read and decide" dialog. */
-  readonly review?: boolean;
-  readonly undo?: boolean;
-  readonly remind?: boolean;
+  readonly review?: StepToDecide;
+  readonly undo?: UndoOffer;
+  readonly remind?: Offer<'remind'>;
+  /** Whether an action has failed is in its own row, and the notice ends with that. */
   readonly retry?: boolean;
   /** `isEarly` is set if Baton would request approval by itself later. */
-  readonly restart?: { readonly endsEarlier: boolean; readonly isEarly?: boolean };
+  readonly restart?: Offer<'request-again'> & { readonly endsEarlier: boolean; readonly isEarly?: boolean };
   readonly checkAccess?: boolean;
   /** Leaves only the link to the subject. */
   readonly isLinkOnly?: boolean;
@@ -100,7 +102,7 @@ export function messageButtons(
       ends,
       timeZone,
     });
-  const buttonIf = (isOffered: boolean | undefined, id: ButtonId): Button[] => (isOffered ? [button(id, token)] : []);
+  const buttonIf = (offer: Offer<string> | undefined, id: ButtonId): Button[] => (offer ? [button(id, token)] : []);
   const undoButtons = undo ? [undoButton(subject, token)] : [];
   const forms = [...commentButtons(step, token), ...buttonIf(ask, 'ask-question')];
   if (outside) return [...offered.map(toButton), ...undoButtons, ...menuIfAny(forms)];
@@ -111,9 +113,9 @@ export function messageButtons(
     ...buttonIf(answer, 'answer-question'),
     ...(review ? [{ ...reviewButton(subject, token, behavior), text: label('Review and decide') }] : []),
     ...undoButtons,
-    ...buttonIf(retry, 'retry-action'),
+    ...(retry ? [button('retry-action', token)] : []),
     ...(restart ? [restartButton(subject, token, restart)] : []),
-    ...(remind ? [remindButton(subject, token)] : []),
+    ...(remind ? [remindButton(subject, token, remind)] : []),
     openButton(subject),
     menuItems.length === 0 ? details : menuOf([...menuItems, details]),
   ];
@@ -174,7 +176,7 @@ export const reviewButton = (subject: Subject, token: string, behavior: SlackBeh
   text: label('Review'),
 });
 
-export const remindButton = (subject: Subject, token: string): Button =>
+export const remindButton = (subject: Subject, token: string, _offer: Offer<'remind'>): Button =>
   button('remind', token, `Remind everyone who hasn’t decided on ${shortNameOf(subject)}`);
 
 export function restartButton(

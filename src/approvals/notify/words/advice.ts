@@ -1,9 +1,10 @@
 import { type AccountId, isExternal, type PersonId } from '../../../base/shared/brand';
 import { list } from '../../../base/shared/format';
 import { peopleText, type TextWithPeople } from '../../../base/shared/text/with-people';
-import { may, mayRestart, type Power } from '../../core/authority';
+import { may, type Power } from '../../core/authority';
 import { isDirect } from '../../core/direct';
 import type { Approval, DeadlockReason, Step } from '../../core/model';
+import { restartOffer } from '../../core/offers/offers';
 import { isVetoed } from '../../core/steps/quorum';
 import { areApproversHidden, currentApprovers } from '../../core/steps/steps';
 import { reassignableIn } from '../../core/steps/vacancies';
@@ -139,7 +140,7 @@ export function adviceWithoutRestart(approval: Approval, { who, passed }: Approv
   if (passed !== undefined) return passed.to === 'successor' ? ['Select Request approval under Approvals.'] : undefined;
   const vouchers = passiveEditorsOf(approval).flatMap(({ voucher }) => voucher ?? []);
   const people = [...new Set([...vouchers, contactOf(approval), approval.requester])].filter(
-    (id) => mayRestart(approval, { id }) && isAvailableToAsk(approval, id),
+    (id) => restartOffer(approval, { id }) && isAvailableToAsk(approval, id),
   );
   return people.length === 0 ? whichAdminToAsk(approval, who) : askToRequestAgain(people);
 }

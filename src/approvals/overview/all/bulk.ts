@@ -14,6 +14,7 @@ import type { Subjects } from '../../../site/subjects/subjects';
 import type { Viewer } from '../../../site/subjects/viewer';
 import type { ApprovalRefusal } from '../../core/command';
 import type { Approval } from '../../core/model';
+import { trialRefusal } from '../../core/offers/trial';
 import { exclusionReason } from '../../core/steps/steps';
 import { reassignableSeat } from '../../core/steps/vacancies';
 import { stageOf } from '../../core/verdict/listing';
@@ -22,7 +23,6 @@ import type { Roles } from '../../process/roles';
 import type { ApprovalUpkeep } from '../../process/upkeep';
 import type { Approvals } from '../../store/approvals';
 import type { StoredApproval } from '../../store/store';
-import { refusalOf } from '../../views/may-view';
 import type { BulkResult } from './contract';
 import { reassignCommands, remindCommands, type StepCommand, type Successor } from './offers';
 import { toApprovalRow } from './row-view';
@@ -97,7 +97,7 @@ export function createBulkActions(deps: BulkDeps, viewer: Viewer, requestId: str
     /** Avoids reading the facts for a command that is sure to be refused. Checks the new approver last. */
     async function predictRefusal(approval: Approval, command: StepCommand): Promise<ApprovalRefusal | undefined> {
       const role = await resolveCommandRole(roles, approval, { command: { ...command, by: { id } }, present: subject });
-      const refusal = refusalOf(approval, { ...command, by: { id, role } }, clock.now());
+      const refusal = trialRefusal(approval, { ...command, by: { id, role } }, clock.now());
       // A viewer who may not fill a deactivated approver's seat gets `not-an-approver`, which would mislead them here.
       if (refusal === 'not-an-approver' && isEmptySeat(approval, command)) return 'not-allowed';
       if (refusal !== undefined) return refusal;

@@ -1,10 +1,11 @@
-import { type AccountId, type Instant, type PersonId, toAccountId } from '../../../base/shared/brand';
+import type { AccountId, Instant, PersonId } from '../../../base/shared/brand';
 import { JIRA_ADMIN } from '../../core/authority';
 import type { AdminRole, Approval } from '../../core/model';
+import { ANY_TEXT, ANYONE } from '../../core/offers/offers';
+import { trialRefusal } from '../../core/offers/trial';
 import type { ApprovalPersonCommand } from '../../core/person-command';
 import { indexesOf } from '../../core/steps/steps';
 import { reassignableIn } from '../../core/steps/vacancies';
-import { refusalOf } from '../../views/may-view';
 import type { ApprovalRow } from './contract';
 
 /** A command for one step, without its caller. */
@@ -13,9 +14,6 @@ export type StepCommand =
   | Omit<Extract<ApprovalPersonCommand, { type: 'reassign' }>, 'by'>;
 
 export type Successor = { readonly to: AccountId; readonly reason: string; readonly asksFirst?: boolean };
-
-/** A placeholder for a person who has yet to be chosen. No account has this ID. */
-const ANYONE: Successor = { to: toAccountId('placeholder'), reason: 'because' };
 
 const openSteps = ({ steps }: Approval): readonly number[] => indexesOf(steps, ({ status }) => status === 'open');
 
@@ -29,7 +27,7 @@ export const reassignCommands = (approval: Approval, from: PersonId, successor: 
 export function offersOf(approval: Approval, viewer: AccountId, at: Instant): Pick<ApprovalRow, 'remind' | 'reassign'> {
   /** A recent reminder doesn't hide the action, because the response says when that reminder was sent. */
   function isPossible(command: StepCommand, role?: AdminRole): boolean {
-    const refusal = refusalOf(approval, { ...command, by: { id: viewer, role } }, at);
+    const refusal = trialRefusal(approval, { ...command, by: { id: viewer, role } }, at);
     return refusal === undefined || refusal === 'reminded-recently';
   }
 
@@ -44,7 +42,7 @@ export function offersOf(approval: Approval, viewer: AccountId, at: Instant): Pi
   return {
     remind: offer(remindCommands(approval)),
     reassign: [...new Set(people)].flatMap((from) => {
-      const action = offer(reassignCommands(approval, from, ANYONE));
+      const action = offer(reassignCommands(approval, from, { to: ANYONE, reason: ANY_TEXT }));
       return action === undefined ? [] : [{ from, ...action }];
     }),
   };

@@ -16,7 +16,8 @@ import { fingerprintWithSameScheme } from '../../../site/subjects/content/finger
 import type { SubjectState } from '../../../site/subjects/core/model';
 import { hasSeen, seenInRequest } from '../../core/content/seen';
 import type { Approval } from '../../core/model';
-import { type Seat, seatOf } from '../../core/steps/seat';
+import { decisionOfferOrRefusal } from '../../core/offers/offers';
+import { type Seat, seatOf, withDelegationsAt } from '../../core/steps/seat';
 import { type ApprovalCard, cardOf } from '../../notify/card';
 import { approvalView } from '../../notify/hidden';
 import { requestMessage } from '../../notify/messages/request';
@@ -82,7 +83,12 @@ export async function loadDialog(
     }
     await deps.approvals.noteRefused(current.stored, decisionAttempt, deps.at);
   }
-  const content = await buildContent(deps, slackView(approvalView(approval, 'yes'), deps.policy), current.state, click);
+  const content = await buildContent(
+    deps,
+    slackView(approvalView(withDelegationsAt(approval, deps.at), 'yes'), deps.policy),
+    current.state,
+    click,
+  );
   const part = dialogPart(content, positionAfter(click, content));
   const view = ok(renderDialog(content, part, await findAccounts(deps, namedInDialog(content, part))));
   return content.refusal === undefined ? view : addOnwardButtons(view, approval, click, deps);
@@ -118,8 +124,8 @@ async function buildContent(
 ): Promise<DialogContent> {
   const seatResult = seatOf(approval, by, { at: deps.at, only: step });
   const seat = seatResult.ok ? seatResult.value : undefined;
-  const outdated = approval.outdatedAt === undefined ? undefined : 'outdated';
-  const refusal = seatResult.ok ? outdated : seatResult.error;
+  const offered = decisionOfferOrRefusal(approval, by, { step, at: deps.at });
+  const refusal = offered.ok ? undefined : offered.error;
   const [reading, comments, [reader]] = await Promise.all([
     deps.policy.titlesOnly ? undefined : deps.reading.read(approval, subjectState, { id: by, seat }),
     showsRemarks(approval, { recipient: by, step }) ? deps.loadComments(approval.id) : undefined,

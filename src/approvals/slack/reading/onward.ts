@@ -2,9 +2,8 @@ import type { Instant } from '../../../base/shared/brand';
 import { label } from '../../../messaging/blocks/elements';
 import type { OnwardButtons, UserAction } from '../../../messaging/bridge/engine';
 import type { RestOfList } from '../../../messaging/core/list';
-import { checkWithdrawal } from '../../core/commands/checks';
 import type { Approval } from '../../core/model';
-import { seatOf } from '../../core/steps/seat';
+import { decisionOffer, undoOffer } from '../../core/offers/offers';
 import { BUTTONS } from '../../notify/slack/actions';
 import { button } from '../../notify/slack/buttons';
 import { asksForDecision, undoBlockId } from '../commands';
@@ -19,14 +18,14 @@ export function onwardButtons(
   at: Instant,
 ): OnwardButtons {
   if (message === undefined || !asksForDecision(message)) return {};
-  const undoable = checkWithdrawal(approval, { type: 'withdraw', by, step }, at);
-  const mayDecide = approval.outdatedAt === undefined && seatOf(approval, by, { at, only: step }).ok;
+  const undo = undoOffer(approval, by, { step, at });
+  const mayDecide = decisionOffer(approval, by, { step, at }) !== undefined;
   const left = rest && countLeft(rest, approval, mayDecide);
   const nextLabel = label(`${BUTTONS['next-request'].label} (${left} left)`);
   return {
     next: rest?.next === undefined ? undefined : { ...button('next-request', rest.next), text: nextLabel },
-    undo: undoable.ok ? button('withdraw', message.key, 'Undo your decision') : undefined,
-    undoBlock: undoable.ok ? undoBlockId(undoable.value.decision) : undefined,
+    undo: undo && button('withdraw', message.key, 'Undo your decision'),
+    undoBlock: undo && undoBlockId(undo.decision),
     again: mayDecide ? { ...button('read', message.key), text: label('Review again') } : undefined,
     isListDone: left === 0,
   };
