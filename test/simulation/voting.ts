@@ -16,8 +16,11 @@ export async function playVote(day: Day): Promise<void> {
   await castVotes(day, known);
   await catchUp(day);
   if (random.chance(0.5)) await disturb(day, known);
-  for (const handle of [random.pick(PEOPLE), moderator, random.pick(ADMINS)])
-    await actOnPanel(day, known, handle, { type: 'close-vote', step: 0, option: random.int(0, 1) });
+  for (const handle of [random.pick(PEOPLE), moderator, random.pick(ADMINS)]) {
+    // A choice of an option that doesn't win is refused, so the person then closes the vote without one.
+    for (const option of [random.int(0, 1), undefined])
+      await actOnPanel(day, known, handle, { type: 'close-vote', step: 0, option });
+  }
   await catchUp(day);
   if (random.chance(0.3)) await disturb(day, known);
   await tryGate(day, known.plan);

@@ -5,7 +5,14 @@ import { GALLERY } from '../../src/approvals/definition/gallery';
 import { definitionParts } from '../../src/approvals/schema/definition-contract';
 import { parseDraftFile } from '../../src/approvals/schema/definition-draft';
 import { asRecord } from '../../src/base/shared/parse';
-import { type Form, newForm, newStep, newVote, withVote } from '../../static/app/src/settings/definitions/form';
+import {
+  type Form,
+  newForm,
+  newStep,
+  newVote,
+  withModerator,
+  withVote,
+} from '../../static/app/src/settings/definitions/form';
 import { readJson, writeJson } from '../../static/app/src/settings/definitions/read-json';
 
 type Path = readonly string[];
@@ -164,5 +171,31 @@ describe('the examples', () => {
     const steps = GALLERY.flatMap(({ draft }) => draft.steps);
 
     expect(steps.filter(({ deadline }) => !deadline?.remindBeforeMinutes.length)).toEqual([]);
+  });
+});
+
+describe('the tie rule of a vote with a moderator', () => {
+  const moderator = '712020:cleo';
+
+  it.each([
+    ['deadlock', undefined, moderator, 'moderator'],
+    ['moderator', moderator, undefined, 'deadlock'],
+    ['first', undefined, moderator, 'first'],
+    ['deadlock', moderator, '712020:ben', 'deadlock'],
+  ] as const)('is "%s" with the moderator %s, and with %s becomes "%s"', (tie, before, after, expected) => {
+    expect(withModerator({ ...newVote(), tie, moderator: before }, after).tie).toBe(expected);
+  });
+
+  it.each([
+    [{ moderator }, 'moderator'],
+    [{ moderator, tie: 'deadlock' }, 'deadlock'],
+    [{}, 'deadlock'],
+  ])('is read from a file with %j as "%s"', (given, tie) => {
+    const vote = { options: [{ name: 'Lisbon' }, { name: 'Oslo' }], ...given };
+    const steps = [{ name: 'Venue', asks: { type: 'user', people: [moderator] }, quorum: { type: 'all' }, vote }];
+
+    expect(parseDraftFile(JSON.stringify({ name: 'Offsite', steps }))).toMatchObject({
+      value: { steps: [{ vote: { tie } }] },
+    });
   });
 });

@@ -180,7 +180,14 @@ export type ApprovalCommand =
       readonly portalAsk?: number;
     }
   | { readonly type: 'remind'; readonly by: CommandCaller; readonly step: number }
-  | { readonly type: 'close-vote'; readonly by: CommandCaller; readonly step: number; readonly option?: number }
+  /** `votes` has the count for each option that the caller was shown. `option` is their choice in a tie. */
+  | {
+      readonly type: 'close-vote';
+      readonly by: CommandCaller;
+      readonly step: number;
+      readonly option?: number;
+      readonly votes?: readonly number[];
+    }
   | { readonly type: 'shelve'; readonly by: CommandCaller; readonly as: 'archived' | 'deleted' | 'none' }
   /** Baton looked up a step's approvers. `clock` is missing if the step has no deadline. */
   | { readonly type: 'staff'; readonly step: number; readonly staffing: Staffing; readonly clock?: StepClock }

@@ -50,6 +50,10 @@ export const REFUSALS = [
   'not-allowed',
   'not-the-moderator',
   'tie-needs-choice',
+  /** The vote is tied, and its tie rule lets no one close it. */
+  'vote-tied',
+  /** The votes aren't those that the person who closes the vote was shown. */
+  'votes-changed',
   'no-votes',
   /** The quorum has yet to vote, and the caller may not approve without it. */
   'too-few-votes',

@@ -29,6 +29,7 @@ import {
   toClosedStep,
   toOpenStep,
 } from './steps/steps';
+import { tiedIn } from './steps/vote';
 
 /**
  * The moves that all commands share: opening and closing steps, and closing the approval. Each returns a transition,
@@ -207,9 +208,11 @@ export function closeStep(
   const { status, because, winner, by } = how;
   // A decision records which content it was about. A deadline makes no decision, so the step records that.
   const basis = because === 'expiry' ? currentContent(approval).digest : undefined;
+  const closer = (because === 'moderator' || because === 'admin') && by.type === 'account' ? by.accountId : undefined;
+  const tied = because === 'escalation' ? undefined : tiedIn(step);
   const closed: ApprovalTransition = {
     next: withStep(approval, index, { ...toClosedStep(step, how, at), basis }),
-    events: [{ type: 'step.closed', step: index, status, because, winner }],
+    events: [{ type: 'step.closed', step: index, status, because, winner, by: closer, tied }],
   };
   const advanced = andThen(closed, (current) =>
     status === 'approved' ? advance(current, at, by) : closeApproval(current, { outcome: 'rejected', by }, at),

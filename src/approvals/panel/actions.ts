@@ -73,7 +73,13 @@ export const approvalAction = z.discriminatedUnion('type', [
   z.object({ type: z.literal('move-due-date'), dueOn: z.optional(z.string()), timeZone: z.optional(z.string()) }),
   z.object({ type: z.literal('ask'), step, comment: reason, isPublic: z.optional(z.boolean()) }),
   z.object({ type: z.literal('answer'), question: z.int(), comment: reason }),
-  z.object({ type: z.literal('close-vote'), step, option: z.optional(option), seen: z.optional(z.string()) }),
+  z.object({
+    type: z.literal('close-vote'),
+    step,
+    option: z.optional(option),
+    votes: z.optional(z.array(z.int())),
+    seen: z.optional(z.string()),
+  }),
 ]);
 const actInput = z.object({ approvalId, action: approvalAction, requestId });
 
@@ -295,6 +301,7 @@ const REMOVAL_REFUSALS: Partial<Record<RefusedCall['code'], string>> = {
 function toRefusal({ code, approval }: RefusedCall, command: ApprovalPersonCommand, viewer: Viewer): RefusedAnswer {
   if (code === 'content-changed' && 'seen' in command) return refused(staleText(approval, command.seen), 'seen');
   if (code === 'question-required' || code === 'question-too-long') return refused(refusedText(code), 'comment');
+  if (code === 'votes-changed') return refused(refusedText(code), 'votes');
   if (code === 'second-step') return refused(refusedText(code), 'asksFirst');
   if (code === 'due-date-not-later') return refused(refusedText(code), 'dueOn');
   const removalText = command.type === 'remove-approver' ? REMOVAL_REFUSALS[code] : undefined;

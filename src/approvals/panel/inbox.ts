@@ -178,12 +178,11 @@ function toTask(
       return card === undefined
         ? toHiddenDecision(waiting, viewer)
         : { type: 'decide', ...toDecideView(waiting.approval, waiting, card), vote: toVoteView(waiting.step) };
-    case 'close-vote':
-      return {
-        type: 'close-vote',
-        tied: tiedOptions(waiting.step),
-        content: waiting.access === 'yes' ? seenOf(waiting.approval) : undefined,
-      };
+    case 'close-vote': {
+      const task = { type: waiting.type, tied: tiedOptions(waiting.step) };
+      if (waiting.access !== 'yes') return task;
+      return { ...task, vote: toVoteView(waiting.step), content: seenOf(waiting.approval) };
+    }
     case 'follow-up': {
       const { type, text, cause, turn, action, needsAdmin, fix, toReplace, advice, approval } = waiting;
       const task = { type, text, cause, turn, action, needsAdmin, keepsEarlier: keepsEarlier(approval) || undefined };

@@ -11,9 +11,10 @@ import type { View } from '../../site/subjects/core/view';
 import type { Viewer } from '../../site/subjects/viewer';
 import { hasChangedSinceDecision, isPassedByVote, isShownToPeople } from '../core/approval';
 import { overdueSince } from '../core/deadlines/overdue';
-import type { Approval } from '../core/model';
+import type { Approval, Step } from '../core/model';
 import { isPortalRequest } from '../core/steps/stand-in';
 import { deciderOf } from '../core/steps/steps';
+import { closingModeratorOf, tieBreakerOf } from '../core/steps/vote';
 import { waitStateOf } from '../core/turns/wait-state';
 import { isStuck } from '../core/verdict/listing';
 import { approvalView } from '../notify/hidden';
@@ -93,9 +94,13 @@ const isDoneFor = (approval: Approval, viewer: AccountId): boolean =>
   isShownToPeople(approval) &&
   (lastDecisionBy(approval, viewer) !== undefined || (approval.requester === viewer && approval.status !== 'pending'));
 
-function lastDecisionBy({ steps }: Approval, viewer: AccountId): ListedApproval['decision'] {
-  const { id, decision } =
-    steps.flatMap(({ approvers }) => approvers).findLast((approver) => deciderOf(approver) === viewer) ?? {};
+const lastDecisionBy = ({ steps }: Approval, viewer: AccountId): ListedApproval['decision'] =>
+  steps.flatMap((step) => decisionIn(step, viewer) ?? []).at(-1);
+
+function decisionIn(step: Step, viewer: AccountId): ListedApproval['decision'] {
+  if ('closedAt' in step && closingModeratorOf(step) === viewer)
+    return { kind: tieBreakerOf(step) === viewer ? 'break-tie' : 'close-vote', at: step.closedAt };
+  const { id, decision } = step.approvers.findLast((approver) => deciderOf(approver) === viewer) ?? {};
   return decision && { kind: decision.kind, at: decision.at, inPlaceOf: id === viewer ? undefined : id };
 }
 

@@ -121,6 +121,9 @@ export const approvalEvent = z.lazy(() =>
       status: closedStatus,
       winner: z.optional(index),
       because: closedBecause,
+      /** Who closed a vote by hand, and the options that shared its lead. Missing if they were never recorded. */
+      by: z.optional(account),
+      tied: z.optional(z.array(index)),
       noConsent: z.optional(noConsent),
     }),
     /** The decision that closed the step was withdrawn. */

@@ -54,7 +54,7 @@ export function toAuditEntry({ id, state }: StoredApproval, outboxEntry: OutboxE
 }
 
 function actorOf(event: ApprovalEvent): string {
-  if (!('by' in event)) return 'system';
+  if (!('by' in event) || event.by === undefined) return 'system';
   if (typeof event.by === 'string') return event.by;
   return event.by.type === 'account' ? event.by.accountId : 'system';
 }

@@ -396,7 +396,7 @@ export type InboxTask =
       vote?: StepView['vote'];
     }
   /** All votes are in, and the viewer is the moderator. */
-  | { type: 'close-vote'; tied: readonly TiedOption[]; content?: string }
+  | { type: 'close-vote'; tied: readonly TiedOption[]; vote?: StepView['vote']; content?: string }
   /** An approver asked for changes to the viewer's request. */
   | { type: 'resubmit'; by?: string; remark?: string }
   /** Anything else that the viewer has to do. `text` says what, and `cause` why, without a period. */
@@ -424,8 +424,8 @@ export type ListedApproval = Pick<
   'approvalId' | 'definitionName' | 'subject' | 'requester' | 'note' | 'addresses'
 > & {
   startedAt: number;
-  /** The viewer's latest decision. */
-  decision?: { kind: DecisionKind; at: number; inPlaceOf?: string };
+  /** The viewer's latest decision, which can be to close a vote as its moderator. */
+  decision?: { kind: DecisionKind | 'close-vote' | 'break-tie'; at: number; inPlaceOf?: string };
   /** Omitted if the viewer can't open the subject. */
   progress?: Pick<ApprovalView, 'state' | 'outdated' | 'hasChanged' | 'lapsed' | 'overdueSince'> &
     Partial<WaitView> & {
@@ -455,7 +455,7 @@ export type ApprovalAction =
   /** `isPublic` is set if the form said that the request's customer can read the question. */
   | { type: 'ask'; step: number; comment: string; isPublic?: boolean }
   | { type: 'answer'; question: number; comment: string }
-  | { type: 'close-vote'; step: number; option?: number; seen?: string }
+  | { type: 'close-vote'; step: number; option?: number; votes?: readonly number[]; seen?: string }
   | { type: 'archive' }
   | { type: 'unarchive' }
   | { type: 'delete' };

@@ -7,7 +7,6 @@ import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { isPassedByVote } from '../core/approval';
 import { withoutQuotes } from '../core/content/deleted-versions';
 import { uncheckedText } from '../core/content/unchecked';
-import type { Vote } from '../core/definition';
 import type { ApprovalEvent, HistoryPage } from '../core/event';
 import type { Approval } from '../core/model';
 import { actingRequester } from '../core/steps/stand-in';
@@ -21,6 +20,7 @@ import { hadEditedText } from '../notify/words/had-edited';
 import { refusalReason } from '../notify/words/refusals';
 import { byRuleText } from '../notify/words/rule';
 import { BY_RULE } from '../notify/words/status';
+import { voteEndText } from '../notify/words/vote-result';
 import { approvedLines } from '../store/approved';
 import type { HistoryView } from './contract';
 import { newsInEntries, type StaffingNews } from './history-lines';
@@ -160,7 +160,7 @@ function eventText(approval: Approval, event: ApprovalEvent): TextWithPeople {
     case 'requester.reminded':
       return requesterRemindedText(approval, event, step);
     case 'step.closed':
-      return [stepClosedText(approval, event, step)];
+      return stepClosedText(approval, event, step);
     case 'step.reopened':
       return [`${step} opened again`];
     case 'approver.reassigned':
@@ -395,18 +395,13 @@ const subjectClosedText = ({ archive }: EventOf<'subject.closed'>): string =>
 const subjectReopenedText = ({ archive }: EventOf<'subject.reopened'>): string =>
   archive === undefined ? 'The work item or page was reopened' : `The ${ARCHIVE_NAMES[archive]} was restored`;
 
-function stepClosedText(approval: Approval, event: EventOf<'step.closed'>, step: string): string {
+function stepClosedText(approval: Approval, event: EventOf<'step.closed'>, step: string): TextWithPeople {
   const vote = approval.steps[event.step]?.vote;
-  if (vote !== undefined && event.because === 'quorum') return voteClosedText(vote, event, step);
+  if (vote !== undefined && (event.because === 'quorum' || event.by !== undefined))
+    return voteEndText(vote, event, ` in ${step}`);
   const verb = event.status === 'approved' && approval.steps[event.step]?.vote ? 'was decided' : CLOSED[event.status];
   const text = `${step} ${verb}${winnerText(approval, event)}, because ${CLOSING_REASONS[event.because]}`;
-  return event.noConsent === undefined ? text : `${text}. ${noConsentText(event.noConsent)}`;
-}
-
-function voteClosedText({ options }: Vote, { winner, status }: EventOf<'step.closed'>, step: string): string {
-  const result =
-    winner === undefined ? `The vote in ${step} was tied` : `“${options[winner]?.name}” won the vote in ${step}`;
-  return `${result}${status === 'rejected' ? ', which counts as a rejection' : ''}`;
+  return [event.noConsent === undefined ? text : `${text}. ${noConsentText(event.noConsent)}`];
 }
 
 function winnerText({ steps }: Approval, { step, winner }: EventOf<'step.closed'>): string {

@@ -36,9 +36,14 @@ it('asks the moderator, and no one else, to choose between tied options', async 
   expect(wordsOf(await story.openHome('cleo'))).toContain('Your turn: everyone has voted. Close the vote.');
   expect(await story.act('ben', { type: 'close-vote', step: 0, option: 1 })).toMatchObject({ ok: false });
   expect(await story.act('cleo', { type: 'close-vote', step: 0 })).toMatchObject({ ok: false });
-  expect(await story.act('cleo', { type: 'close-vote', step: 0, option: 1 })).toMatchObject({ ok: true });
+  const closing = { type: 'close-vote', step: 0, option: 1 } as const;
+  expect(await story.act('cleo', { ...closing, votes: [0, 1, 1] })).toMatchObject({ ok: false, field: 'votes' });
+  expect(await story.act('cleo', { ...closing, votes: [1, 1, 0] })).toMatchObject({ ok: true });
   expect(await story.approval()).toMatchObject({
     state: 'approved',
     steps: [{ vote: { options: [{}, { won: true }, {}] } }],
+  });
+  expect(await story.own('approvals/done', 'cleo')).toMatchObject({
+    value: { rows: [{ decision: { kind: 'break-tie' } }] },
   });
 });

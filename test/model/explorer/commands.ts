@@ -13,6 +13,8 @@ type Context = {
   readonly seen: string;
   readonly unseen: string;
   readonly vote?: Vote;
+  /** Whether the dialog that closes the vote asks for a choice. */
+  readonly asksChoice?: boolean;
   readonly isBenGone: boolean;
   /** The sequence of the question that is answered. */
   readonly question?: number;
@@ -25,7 +27,7 @@ function optionsFor({ options }: Vote, action: { readonly do: string; readonly o
 
 export function commandOf(
   action: Extract<Action, { n: number }>,
-  { at, seen, unseen, vote, isBenGone, question = 0 }: Context,
+  { at, seen, unseen, vote, asksChoice, isBenGone, question = 0 }: Context,
 ): ApprovalPersonCommand {
   const by = { id: toAccountId(action.by) };
   const via = action.by === 'oli' || action.by === 'pat' ? 'email' : 'api';
@@ -69,7 +71,7 @@ export function commandOf(
     case 'replace':
       return { type: 'replace', by, from: toAccountId(action.from), to: toAccountId(action.to), reason: '-' };
     case 'close-vote':
-      return { type: 'close-vote', by, step: action.step, option: 0, seen };
+      return { type: 'close-vote', by, step: action.step, option: asksChoice ? 0 : undefined, seen };
     case 'add':
       return { type: 'add-approver', ...gift, step: action.step, who: idOf(action.to) };
     case 'remove':

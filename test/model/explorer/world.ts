@@ -28,6 +28,7 @@ import { inScope } from '../../../src/approvals/core/scope';
 import type { CarriedOver } from '../../../src/approvals/core/steps/chosen';
 import { isPortalRequest } from '../../../src/approvals/core/steps/stand-in';
 import { indexesOf, isDelegate, isUndecided } from '../../../src/approvals/core/steps/steps';
+import { tiedIn } from '../../../src/approvals/core/steps/vote';
 import { findTables } from '../../../src/approvals/core/table/coverage';
 import { awaitsEditRenewal, editRenewalAt, renewalRequestersOf } from '../../../src/approvals/core/turns/edit-renewal';
 import { recordEditsWhileOpen } from '../../../src/approvals/core/turns/editors';
@@ -209,6 +210,8 @@ export function createWorld(played: Played, core: Core) {
       seen: seenOf(state),
       unseen,
       vote,
+      asksChoice:
+        action.do === 'close-vote' && vote?.tie === 'moderator' && tiedIn(at(state.steps, action.step)) !== undefined,
       isBenGone: facts.isBenGone,
       question,
     });

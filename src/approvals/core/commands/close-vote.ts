@@ -1,5 +1,6 @@
 import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
+import { isSameJson } from '../../../base/shared/same-json';
 import { may } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { Vote } from '../definition';
@@ -7,8 +8,8 @@ import type { CommandCaller, OpenStep, PendingApproval } from '../model';
 import { outcomeOf } from '../steps/evaluate';
 import { extraApproversResult, quorumResultOf } from '../steps/quorum';
 import { decisionRefusal, exclusionRefusal } from '../steps/seat';
-import { resultOf } from '../steps/vote';
-import { type ApprovalTransition, closeStep, markDeadlocked } from '../transition';
+import { countVotes, resultOf } from '../steps/vote';
+import { type ApprovalTransition, closeStep } from '../transition';
 
 /**
  * Closes the vote with its current result, and lets the moderator break a tie. Administrators can do the same, so that
@@ -16,7 +17,7 @@ import { type ApprovalTransition, closeStep, markDeadlocked } from '../transitio
  */
 export function closeVote(
   approval: PendingApproval,
-  { by, step: index, option }: Extract<ApprovalCommand, { type: 'close-vote' }>,
+  { by, step: index, option, votes }: Extract<ApprovalCommand, { type: 'close-vote' }>,
   at: Instant,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const step = approval.steps[index];
@@ -28,18 +29,11 @@ export function closeVote(
   if (approval.outdatedAt !== undefined) return err('outdated');
 
   const actor = { type: 'account', accountId: by.id } as const;
-  const outcome = resultFor(approval, { step, vote: step.vote }, { by, option });
+  const outcome = confirmedResult(approval, { step, vote: step.vote }, { by, option, votes });
   if (!outcome.ok) return outcome;
-  if (outcome.value === 'deadlock') return markTied(approval, index, at);
   if (outcome.value.status === 'approved' && !mayApprove(approval, step, by)) return err('too-few-votes');
   const because = step.vote.moderator === by.id ? 'moderator' : 'admin';
   return ok(closeStep(approval, index, { ...outcome.value, because, by: actor }, at));
-}
-
-function markTied(approval: PendingApproval, index: number, at: Instant): Result<ApprovalTransition, ApprovalRefusal> {
-  const deadlocked = markDeadlocked(approval, index, 'tie', at);
-  const wasAlreadyTied = deadlocked.next === approval;
-  return wasAlreadyTied ? err('unchanged') : ok(deadlocked);
 }
 
 /**
@@ -53,11 +47,23 @@ function mayApprove(approval: PendingApproval, step: OpenStep, by: CommandCaller
 
 type VoteOutcome = { readonly status: 'approved' | 'rejected'; readonly winner?: number };
 
+/** Closing applies only to the votes that the caller saw, and their choice never ends in another option's win. */
+function confirmedResult(
+  approval: PendingApproval,
+  { step, vote }: { step: OpenStep; vote: Vote },
+  { by, option, votes }: { by: CommandCaller; option?: number; votes?: readonly number[] },
+): Result<VoteOutcome, ApprovalRefusal> {
+  if (votes !== undefined && !isSameJson(votes, countVotes(vote, step.approvers))) return err('votes-changed');
+  const outcome = resultFor(approval, { step, vote }, { by, option });
+  const isChoiceDropped = outcome.ok && option !== undefined && option !== outcome.value.winner;
+  return isChoiceDropped ? err('votes-changed') : outcome;
+}
+
 function resultFor(
   approval: PendingApproval,
   { step, vote }: { step: OpenStep; vote: Vote },
   { by, option }: { by: CommandCaller; option: number | undefined },
-): Result<VoteOutcome | 'deadlock', ApprovalRefusal> {
+): Result<VoteOutcome, ApprovalRefusal> {
   // A voter whom another approver added is required on top of the quorum, so closing the vote can't skip them.
   if (extraApproversResult(step) !== 'approved') return err('added-voter-awaited');
   const result = resultOf(vote, step.approvers);
@@ -70,7 +76,7 @@ function resultFor(
     case 'tie':
       // The tie rule `first` never gets here, because `resultOf` returns the first of the tied options as the winner.
       if (vote.tie === 'reject') return ok({ status: 'rejected' });
-      if (vote.tie === 'deadlock') return ok('deadlock');
+      if (vote.tie === 'deadlock') return err('vote-tied');
       // Breaking a tie counts as a decision, so excluded people can't do it.
       if (excluded !== undefined) return err(excluded);
       return option !== undefined && result.options.includes(option)

@@ -5,6 +5,7 @@ import { isSameDefinedStep, placeOf } from '../table/rows';
 import { areEnough } from './quorum';
 import { requestersOf } from './stand-in';
 import { currentApprovers, deciderOf, groupsOf, isUndecided, listsPeople } from './steps';
+import { closingModeratorOf } from './vote';
 
 /**
  * Rules for who may decide in a step, given their role in the approval's other steps. A step keeps two lists:
@@ -16,8 +17,7 @@ type Steps = Pick<Approval, 'steps'>;
 
 /** Includes a moderator who closed the vote. */
 function decidersIn(step: Step): readonly PersonId[] {
-  const closer = 'because' in step && step.because === 'moderator' ? step.vote?.moderator : undefined;
-  return [...step.approvers.map(deciderOf), closer].filter((id) => id !== undefined);
+  return [...step.approvers.map(deciderOf), closingModeratorOf(step)].filter((id) => id !== undefined);
 }
 
 function awaitedIn({ status, approvers }: Step): readonly PersonId[] {

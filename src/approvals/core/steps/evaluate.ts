@@ -3,7 +3,7 @@ import type { Approval, DeadlockReason, OpenStep, StepCloseReason } from '../mod
 import { withShutOutAddress } from './outsiders';
 import { extraApproversResult, quorumResultOf } from './quorum';
 import { currentApprovers, isEscalatedTo, isRejectingOption, isUndecided } from './steps';
-import { resultOf, type VoteResult } from './vote';
+import { hasUnbreakableTie, resultOf, type VoteResult } from './vote';
 
 export type Evaluation =
   | { readonly type: 'open' }
@@ -17,6 +17,7 @@ export type Evaluation =
 
 const OPEN: Evaluation = { type: 'open' };
 const NO_MODERATOR: Evaluation = { type: 'deadlock', reason: 'no-moderator' };
+const TIED: Evaluation = { type: 'deadlock', reason: 'tie' };
 const OUT_OF_REACH: Evaluation = { type: 'deadlock', reason: 'quorum-out-of-reach' };
 
 /** Whether the decisions so far close the step, leave it open, or leave it stuck. */
@@ -103,13 +104,18 @@ function evaluateModerated(step: OpenStep, vote: Vote, result: VoteResult): Eval
   if (haveAllAnswered && result.type === 'none') return OUT_OF_REACH;
   // The moderator has to wait for everyone whom an approver added, and one of those is barred from voting.
   if (extraApproversResult(step) === 'out-of-reach') return OUT_OF_REACH;
+  if (haveAllAnswered && hasUnbreakableTie(step)) return TIED;
 
   const moderatorExclusion = [...step.excluded, ...(step.barred ?? [])].find(({ id }) => id === vote.moderator);
   if (moderatorExclusion?.because === 'inactive') return NO_MODERATOR;
-  if (moderatorExclusion === undefined || !haveAllAnswered) return OPEN;
+  return moderatorExclusion === undefined || !haveAllAnswered ? OPEN : evaluateExcludedModerator(step, vote, result);
+}
 
-  // An excluded moderator, such as the requester, may close the vote but not decide it. So they can't break a tie, and
-  // can approve only once the quorum has voted.
+/**
+ * An excluded moderator, such as the requester, may close the vote but not decide it. So they can't break a tie, and
+ * can approve only once the quorum has voted.
+ */
+function evaluateExcludedModerator(step: OpenStep, vote: Vote, result: VoteResult): Evaluation {
   if (result.type === 'tie' && vote.tie === 'moderator') return NO_MODERATOR;
   const wouldApprove = result.type === 'winner' && !isRejectingOption(step, result.option);
   return wouldApprove && quorumResultOf(step) !== 'approved' ? OUT_OF_REACH : OPEN;
@@ -121,7 +127,7 @@ function evaluateModerated(step: OpenStep, vote: Vote, result: VoteResult): Eval
  */
 function evaluateTie(step: OpenStep, vote: Vote): Evaluation {
   if (vote.tie === 'reject') return { type: 'over', status: 'rejected', because: 'quorum' };
-  return currentApprovers(step).some(isUndecided) ? OPEN : { type: 'deadlock', reason: 'tie' };
+  return currentApprovers(step).some(isUndecided) ? OPEN : TIED;
 }
 
 const closeWithWinner = (vote: Vote, option: number, because: StepCloseReason): Evaluation => ({

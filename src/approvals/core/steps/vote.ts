@@ -1,4 +1,4 @@
-import type { Instant, PersonId } from '../../../base/shared/brand';
+import type { AccountId, Instant, PersonId } from '../../../base/shared/brand';
 import type { Vote } from '../definition';
 import type { Approval, Approver, Step } from '../model';
 import { extraApproversResult } from './quorum';
@@ -35,12 +35,30 @@ export function resultOf(vote: Vote, approvers: readonly Approver[]): VoteResult
   return { type: 'tie', options: [first, ...others] };
 }
 
+/** The options that share the lead, whatever the tie rule makes of that. Undefined if there is no tie. */
+export function tiedIn({ vote, approvers }: Pick<Step, 'vote' | 'approvers'>): readonly number[] | undefined {
+  const result = vote && resultOf({ ...vote, tie: 'deadlock' }, approvers);
+  return result?.type === 'tie' ? result.options : undefined;
+}
+
+/** Whether only a change of the votes can end their tie. */
+export const hasUnbreakableTie = (step: Pick<Step, 'vote' | 'approvers'>): boolean =>
+  step.vote?.tie === 'deadlock' && tiedIn(step) !== undefined;
+
+/** Undefined unless the step's moderator closed its vote. */
+export const closingModeratorOf = (step: Step): AccountId | undefined =>
+  'because' in step && step.because === 'moderator' ? step.vote?.moderator : undefined;
+
+/** Undefined unless the step's moderator chose the winner of a tie. */
+export const tieBreakerOf = (step: Step): AccountId | undefined =>
+  step.vote?.tie === 'moderator' && tiedIn(step) !== undefined ? closingModeratorOf(step) : undefined;
+
 const chosenBy = (decision: Approver['decision']) => new Set(decision?.kind === 'vote' ? decision.options : undefined);
 
 /**
  * Whether the vote is waiting only for its moderator. A vote that has one doesn't close when all have voted. It isn't
  * their turn while they couldn't close it: the approval is outdated, the step is stuck for lack of a moderator or of
- * voters, a person whom an approver added hasn't answered, or everyone has abstained.
+ * voters, a person whom an approver added hasn't answered, everyone has abstained, or no one may break the tie.
  */
 export function awaitsModerator({ outdatedAt }: Approval, step: Step): boolean {
   const { vote, approvers } = step;
@@ -48,6 +66,7 @@ export function awaitsModerator({ outdatedAt }: Approval, step: Step): boolean {
   const reason = step.deadlock?.reason;
   if (reason === 'no-moderator' || reason === 'quorum-out-of-reach' || extraApproversResult(step) !== 'approved')
     return false;
+  if (hasUnbreakableTie(step)) return false;
   return resultOf(vote, approvers).type !== 'none' && !currentApprovers(step).some(isUndecided);
 }
 

@@ -10,7 +10,7 @@ import type { Approval, ClosedApproval, ClosedStep, Step } from '../../core/mode
 import { countsEveryone } from '../../core/steps/quorum';
 import { actingRequester } from '../../core/steps/stand-in';
 import { isEscalatedTo } from '../../core/steps/steps';
-import { countVotes, resultOf } from '../../core/steps/vote';
+import { countVotes, tiedIn } from '../../core/steps/vote';
 import { excludesOnlyRequester } from '../../core/turns/asked-editors';
 import { isExcludedForEdit } from '../../core/turns/editor-seats';
 import { type VoidReason, voidReasonOf } from '../../core/verdict/verdict';
@@ -339,15 +339,12 @@ function winnerSentence(step: ClosedStep, vote: Vote, reader: Reader): Phrase {
   if (vote.tie === 'first') return phrase`${quoted(tied)} were tied. ${option} won because it’s listed first${end}`;
   const chooser =
     step.because === 'admin' || vote.moderator === undefined ? 'An admin' : nameFor(reader, vote.moderator, 'You');
-  return phrase`${chooser} chose ${option}${end}`;
+  return phrase`${quoted(tied)} were tied. ${chooser} chose ${option}${end}`;
 }
 
 /** The names of the options that are tied for first place. */
-export function tiedOptionNames({ vote, approvers }: Step): readonly string[] {
-  // Counts without the vote's tie-breaker, which would hide the tie.
-  const result = vote && resultOf({ ...vote, tie: 'deadlock' }, approvers);
-  return result?.type === 'tie' ? result.options.map((option) => vote?.options[option]?.name ?? '') : [];
-}
+export const tiedOptionNames = (step: Step): readonly string[] =>
+  (tiedIn(step) ?? []).map((option) => step.vote?.options[option]?.name ?? '');
 
 export const quoted = (names: readonly string[]): Phrase => listPhrase(names.map((name) => [`“${name}”`]));
 

@@ -65,6 +65,8 @@ const REFUSALS: Record<RefusalReason, Text> = {
   'not-allowed': 'You can’t do this here. Ask a Jira admin.',
   'not-the-moderator': 'Only the moderator or an admin can close this vote.',
   'tie-needs-choice': 'There’s a tie. Choose the winner.',
+  'vote-tied': 'The vote is tied. It can be closed once another vote breaks the tie.',
+  'votes-changed': 'The votes have changed. Check them, and decide again.',
   'no-votes': 'Nobody has voted yet.',
   'too-few-votes':
     'Too few people have voted to approve this step. Wait for more votes, or ask a Jira admin to close the vote.',

@@ -65,6 +65,8 @@ export type ApprovalRow = {
     at: number;
     by: readonly string[];
     steps: readonly StepDeciders[];
+    /** How each vote ended, without a period. Omitted if there was none. */
+    votes?: readonly TextWithPeople[];
     validUntil?: number;
     isArchived: boolean;
   };

@@ -5,12 +5,14 @@ import { hasChangedSinceDecision, isPassedByVote } from '../../core/approval';
 import { decidersByStep } from '../../core/content/approved-text';
 import { overdueSince } from '../../core/deadlines/overdue';
 import type { Approval, ApprovalOutcome, ClosedApproval, DecisionKind, PendingApproval } from '../../core/model';
+import { tieBreakerOf } from '../../core/steps/vote';
 import { isRunning } from '../../core/steps/waiting';
 import { withNumberedRows, withRowLabels } from '../../core/table/labels';
 import { type WaitState, waitStateOf } from '../../core/turns/wait-state';
 import { listedSubject, rankedStageOf, spaceRef, stageOf } from '../../core/verdict/listing';
 import { verdictOf } from '../../core/verdict/verdict';
 import { approvedForOther } from '../../notify/words/conditions';
+import { voteResultsOf } from '../../notify/words/vote-result';
 import { toRulesView } from '../../views/rules-view';
 import { toStuckView, toWaitView } from '../../views/wait-view';
 import { isBehind } from '../search/catch-up';
@@ -116,8 +118,18 @@ function closedSummaryOf(approval: ClosedApproval): ApprovalRow['closed'] {
   // People who voted in an earlier step didn't reject anything.
   const deciding = outcome === 'rejected' ? steps.filter(({ status }) => status === 'rejected') : steps;
   const decided = decidersByStep({ ...approval, steps: deciding }, DECIDING[outcome]);
-  const by = [...new Set(decided.flatMap((step) => step.by.map(({ id }) => id)))];
-  return { outcome, at, by, steps: decided, validUntil, isArchived: shelved?.as === 'archived' };
+  const tieBreakers = DECIDING[outcome].length === 0 ? [] : deciding.flatMap((step) => tieBreakerOf(step) ?? []);
+  const by = [...new Set([...decided.flatMap((step) => step.by.map(({ id }) => id)), ...tieBreakers])];
+  const votes = voteResultsOf(steps);
+  return {
+    outcome,
+    at,
+    by,
+    steps: decided,
+    votes: votes.length === 0 ? undefined : votes,
+    validUntil,
+    isArchived: shelved?.as === 'archived',
+  };
 }
 
 function whyStepsAreMissing(approval: Approval, missingSteps: readonly number[]): string {

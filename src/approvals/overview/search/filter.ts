@@ -2,10 +2,10 @@ import type { AccountId, DefinitionId, Instant, PersonId } from '../../../base/s
 import { hasWords } from '../../../base/shared/names';
 import type { SubjectName } from '../../../site/subjects/core/model';
 import { isInSpace } from '../../../site/subjects/core/spaces';
-import type { Approval, Step } from '../../core/model';
-import { deciderOf, isUndecided } from '../../core/steps/steps';
+import type { Approval, Approver, Step } from '../../core/model';
+import { changeRequestIn, deciderOf, isUndecided } from '../../core/steps/steps';
 import { vacatedIn } from '../../core/steps/vacancies';
-import { awaitsModerator } from '../../core/steps/vote';
+import { awaitsModerator, closingModeratorOf } from '../../core/steps/vote';
 import { deactivatedIn, isRunning, undecidedIn } from '../../core/steps/waiting';
 import { stepsByDefinedStep } from '../../core/table/rows';
 import {
@@ -47,7 +47,7 @@ export type ListFilter = {
   readonly step?: number;
   /** The name of that step, which can differ between versions of a definition. */
   readonly stepName?: string;
-  /** A person who has yet to decide, or who was asked or decided if the approval is closed. */
+  /** A person who has yet to decide or has requested changes, or who was asked or decided if the approval is closed. */
   readonly approver?: PersonId;
   readonly requester?: AccountId;
   /** Words that must all occur in the subject's key or title. */
@@ -95,17 +95,22 @@ function isRunningOrRan({ status }: Approval, step: Step): boolean {
 }
 
 /**
- * The people by whom the `approver` filter finds an approval. For a closed one, that includes a delegate who decided.
+ * The people by whom the `approver` filter finds an approval. For a closed one, that includes a delegate who decided,
+ * and a moderator who closed a vote.
  */
 function approversOf(approval: Approval): readonly PersonId[] {
   if (approval.status !== 'pending') {
     const asked = approval.steps.flatMap(({ approvers }) => approvers).filter(({ left }) => left === undefined);
-    return asked.flatMap((approver) => [approver.id, deciderOf(approver) ?? approver.id]);
+    const closers = approval.steps.flatMap((step) => closingModeratorOf(step) ?? []);
+    return [...asked.flatMap(withDecider), ...closers];
   }
   const running = approval.steps.filter(isRunning);
   const undecided = running.flatMap(({ approvers }) => approvers.filter(isUndecided)).map(({ id }) => id);
   // The approval doesn't wait for a leaver, but an admin looks for it under their name.
   const leavers = running.flatMap((step) => [...deactivatedIn(step), ...vacatedIn(step)]);
   const moderators = running.flatMap((step) => (awaitsModerator(approval, step) ? (step.vote?.moderator ?? []) : []));
-  return [...undecided, ...undecidedIn(approval), ...leavers, ...moderators];
+  const askedForChanges = running.flatMap((step) => changeRequestIn(step) ?? []).flatMap(withDecider);
+  return [...undecided, ...undecidedIn(approval), ...askedForChanges, ...leavers, ...moderators];
 }
+
+const withDecider = (approver: Approver): readonly PersonId[] => [approver.id, deciderOf(approver) ?? approver.id];

@@ -17,6 +17,8 @@ export const DEFAULT_DEADLINE = {
 
 export const DEFAULT_VOTE = { choice: 'single', tie: 'deadlock' } as const;
 
+export const DEFAULT_MODERATED_VOTE = { ...DEFAULT_VOTE, tie: 'moderator' } as const;
+
 export const DEFAULT_STEP = {
   together: false,
   allow: { requestChanges: true, abstain: false },

@@ -3,6 +3,7 @@ import {
   DEFAULT_CHANGES,
   DEFAULT_DEADLINE,
   DEFAULT_DEFINITION,
+  DEFAULT_MODERATED_VOTE,
   DEFAULT_STEP,
   DEFAULT_TERMS,
   DEFAULT_VOTE,
@@ -39,13 +40,16 @@ const fillStep = (step: unknown, isExport: boolean): unknown =>
       ...given,
       // Voters choose among options, and can't request changes.
       allow: fill(given.allow, isVote ? { ...DEFAULT_STEP.allow, requestChanges: false } : DEFAULT_STEP.allow),
-      ...(isVote && { vote: fill(given.vote, DEFAULT_VOTE) }),
+      ...(isVote && { vote: fillVote(given.vote) }),
       deadline: given.deadline === undefined ? DEFAULT_DEADLINE : fillDeadline(given.deadline),
     };
     const isExported = isExport && hasAll(given, EXPORTED_STEP_KEYS);
     const hasNoDeadline = given.deadline === null || (isExported && given.deadline === undefined);
     return hasNoDeadline ? without(filled, ['deadline']) : filled;
   });
+
+const fillVote = (vote: unknown): unknown =>
+  fill(vote, asRecord(vote).moderator === undefined ? DEFAULT_VOTE : DEFAULT_MODERATED_VOTE);
 
 /** `inWorkingDays` is the unit of the given `dueInMinutes`, so it isn't filled in. */
 const fillDeadline = (deadline: unknown): unknown =>

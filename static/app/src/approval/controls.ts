@@ -91,7 +91,7 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
       case 'close-vote':
         return [
           control('close-vote', () =>
-            openDialog('close-vote', { ...turn, tied: task.tied, content: task.content }, finish),
+            openDialog('close-vote', { ...turn, tied: task.tied, vote: task.vote, content: task.content }, finish),
           ),
         ];
     }
@@ -133,8 +133,9 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
       controls.push(resubmit({ approvalId, subjectTitle, step: may.resubmit.step, editMark: approval.editMark }));
     if (may.closeVote) {
       const isOnlyStep = steps.length === 1 || undefined;
-      const vote = { ...may.closeVote, approvalId, stepName: nameOf(may.closeVote.step), isOnlyStep };
-      controls.push(control('close-vote', () => openDialog('close-vote', vote, finish)));
+      const { step } = may.closeVote;
+      const closing = { ...may.closeVote, approvalId, stepName: nameOf(step), isOnlyStep, vote: steps[step]?.vote };
+      controls.push(control('close-vote', () => openDialog('close-vote', closing, finish)));
     }
     const reminders = may.remind.map((step) => ({
       ...withConfirmation(approval, { type: 'remind', step }),

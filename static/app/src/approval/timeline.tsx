@@ -25,6 +25,7 @@ import {
   splitAtRunningGroup,
   toGroups,
 } from './steps';
+import { VoteBars } from './vote-bars';
 
 type Props = {
   approval: ApprovalView;
@@ -147,7 +148,7 @@ function Step({ step, isNext, approval, people, heading }: Props & { step: StepV
         </Message>
       )}
       {vote === undefined ? null : (
-        <VoteBars vote={vote} people={people} showsRules={!isFinished(state) && deadlock === undefined} />
+        <VoteTally vote={vote} people={people} showsRules={!isFinished(state) && deadlock === undefined} />
       )}
       <FoldedList items={listed} staysShown={objects}>
         {toRow}
@@ -186,24 +187,14 @@ function stepFacts(step: StepView, approval: ApprovalView, heading: Heading | un
 
 type VoteProps = { vote: NonNullable<StepView['vote']>; people: PeopleNames; showsRules: boolean };
 
-/** Shows a bar for each option. Its length is the option's share of all eligible voters. */
-const VoteBars = ({
-  vote: { options, voters, moderator, moderatorAway, choice, tie },
+const VoteTally = ({
+  vote,
+  vote: { moderator, moderatorAway, choice, tie },
   people,
   showsRules,
 }: VoteProps): ReactElement => (
   <>
-    <ul className={styles.votes}>
-      {options.map(({ name, votes, won, rejects }) => (
-        <li key={name} data-won={won} data-rejects={rejects}>
-          {name}
-          <span className="subtle">{won ? texts.wins(votes, rejects) : texts.votes(votes)}</span>
-          <span className={styles.bar}>
-            <span style={{ width: `${(100 * votes) / Math.max(1, voters)}%` }} />
-          </span>
-        </li>
-      ))}
-    </ul>
+    <VoteBars vote={vote} />
     {showsRules && (
       <p className="subtle">
         {texts.choice[choice]}{' '}

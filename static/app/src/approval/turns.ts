@@ -40,7 +40,9 @@ export function findTurn(approval: ApprovalView): ApproverTurn | undefined {
   if (decide) return at(decide.step, { ...decide, type: 'decide', vote: steps[decide.step]?.vote });
   if (resubmit) return at(resubmit.step, { type: 'resubmit', by: returnedBy(steps[resubmit.step]) });
   const isAwaited = closeVote && !closeVote.inPlace && hasAllVotes(steps[closeVote.step]);
-  return isAwaited ? at(closeVote.step, { ...closeVote, type: 'close-vote' }) : undefined;
+  return isAwaited
+    ? at(closeVote.step, { ...closeVote, type: 'close-vote', vote: steps[closeVote.step]?.vote })
+    : undefined;
 }
 
 /** Whether Request again or Request now is a button. An admin finds it in the menu, once their rights are known. */

@@ -3,6 +3,7 @@ import type {
   ApprovalView,
   AssignmentView,
   InboxTask,
+  StepView,
   SubjectView,
   TiedOption,
 } from '../../../../src/app/contract';
@@ -45,6 +46,7 @@ type Dialogs = {
   'close-vote': (
     input: Pick<ApproverTurn, 'approvalId' | 'step' | 'stepName' | 'isOnlyStep'> & {
       tied: readonly TiedOption[];
+      vote: StepView['vote'];
       content?: string;
     },
   ) => AppliedChange;

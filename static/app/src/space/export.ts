@@ -33,7 +33,8 @@ function cellsOf(row: SpaceRow, people: PeopleNames, siteUrl: string): readonly 
   return [
     page.title,
     definition.name,
-    badgeOf(row, people).label,
+    // With `finalAt`, the label would have a local time.
+    badgeOf({ ...row, finalAt: undefined }, people).label,
     causeOf(row, people),
     String(approved?.version ?? ''),
     signed?.isByRule ? headingTexts.rule : (signed?.by.map(people.nameOf).join(', ') ?? ''),

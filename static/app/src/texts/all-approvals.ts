@@ -166,6 +166,8 @@ export const allApprovalsTexts = {
       'Shown values',
       'Page version',
       'Decided by step',
+      'Vote result',
+      'Final at (UTC)',
     ] as const,
   },
   period: {

@@ -98,6 +98,8 @@ export const approvalTexts = {
   changesRequested: (name = 'An approver') => `${name} requested changes. Make them, then select Submit again.`,
   allVoted: 'Everyone has voted.',
   youDecided: {
+    'close-vote': 'You closed the vote',
+    'break-tie': 'You broke the tie',
     approve: 'You approved',
     reject: 'You rejected',
     'request-changes': 'You requested changes',

@@ -20,7 +20,7 @@ export const dialogTexts = {
     changedTitles: { approve: 'Approve the changed version?', vote: 'Vote on the changed version?' },
     changedAfter: (isPage: boolean) => `This ${isPage ? 'page' : 'work item'} changed after you were asked.`,
     effects: {
-      vote: 'Your vote counts at once.',
+      vote: 'Your vote is recorded at once.',
       approve: 'Your approval counts at once.',
       reject: 'One rejection can end the whole approval.',
       'request-changes': 'The requester makes the changes, then this step is asked again.',
@@ -59,6 +59,11 @@ export const dialogTexts = {
     title: (step?: string) => (step === undefined ? 'Close the vote?' : `Close the vote in “${step}”?`),
     effect: 'Voting ends, even for people who haven’t voted yet, and the result counts.',
     tie: 'It’s a tie. Which option wins?',
+    wins: (option: string, rejects: boolean) => `“${option}” wins${rejects ? ', which rejects the approval' : ''}.`,
+    changed: 'The votes have changed',
+    decideAgain: 'Check them, and decide again.',
+    cannotClose: 'You can’t close the vote as it stands.',
+    notLoaded: 'The votes have changed, but Baton couldn’t load them',
   },
 
   confirm: {

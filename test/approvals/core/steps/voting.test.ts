@@ -120,6 +120,7 @@ describe('the moderator', () => {
       step: 0,
       status: 'rejected',
       because: 'moderator',
+      by: DEV,
       winner: 2,
     });
     expect(events).toContainEqual(
@@ -231,16 +232,8 @@ describe('the moderator', () => {
 
   it('cannot break a tie if the tie rule is "deadlock"', () => {
     const only = election({ moderator: DEV, tie: 'deadlock' });
-    const { next, events, answers } = replayed(startedApproval([only]), [
-      voteFor(ADA, 1),
-      voteFor(BEN, 0),
-      voteClosing(DEV, 0),
-      voteClosing(DEV, 0),
-    ]);
 
-    expect(next.steps[0]).toMatchObject({ status: 'open', deadlock: { reason: 'tie' } });
-    expect(events.filter(({ type }) => type === 'step.deadlocked')).toHaveLength(1);
-    expect(answers.at(-1)).toBe('unchanged');
+    expect(lastAnswer([only], voteFor(ADA, 1), voteFor(BEN, 0), voteClosing(DEV, 0))).toBe('vote-tied');
   });
 
   it('is not needed if all approvers abstain, which causes a deadlock', () => {

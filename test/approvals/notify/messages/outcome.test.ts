@@ -45,7 +45,11 @@ it.each<[string, string, Approval]>([
     '“Monday” and “Tuesday” were tied. “Monday” won because it’s listed first. Votes: Monday 2, Tuesday 2.',
     voted({ tie: 'first' }, ...two),
   ],
-  ['Vote closed', 'Dev chose “Tuesday”. Votes: Monday 2, Tuesday 2.', voted(moderated, ...two, voteClosing(DEV, 1))],
+  [
+    'Vote closed',
+    '“Monday” and “Tuesday” were tied. Dev chose “Tuesday”. Votes: Monday 2, Tuesday 2.',
+    voted(moderated, ...two, voteClosing(DEV, 1)),
+  ],
   ['Rejected', '“Monday” and “Tuesday” were tied, which counts as a rejection.', voted({ tie: 'reject' }, ...two)],
   ['Rejected', '“Never” won, which counts as a rejection. Votes: Never 3, Monday 1.', voted({}, ...threeFor(2))],
   [

@@ -11,6 +11,10 @@ type Names = Pick<PeopleNames, 'nameOf'>;
 export const shownValueLines = ({ evidence }: ApprovalRow, people: Names): readonly string[] =>
   (evidence?.shownValues ?? []).map((text) => textOf({ text }, people));
 
+/** Such as "“Lisbon” won the vote". */
+export const voteLines = ({ closed }: ApprovalRow, people: Names): readonly string[] =>
+  (closed?.votes ?? []).map((text) => textOf({ text }, people));
+
 /** Such as "Budget: Ben Castle", or "Budget (Sales), from version 2: Sam Reyes for Raj Mehta". */
 export const deciderLines = ({ closed }: ApprovalRow, { nameOf }: Names): readonly string[] =>
   (closed?.steps ?? []).map(({ name, version, by }) => {

@@ -6,7 +6,7 @@ import { loadPeople, type PeopleNames } from '../../people/people';
 import { allApprovalsTexts as texts } from '../../texts/all-approvals';
 import { headingTexts } from '../../texts/heading';
 import { type ListChoices, toListInput } from '../address';
-import { deciderLines, shownValueLines } from './evidence-text';
+import { deciderLines, shownValueLines, voteLines } from './evidence-text';
 import { detailsOf, peopleIn, stateOf } from './row-text';
 
 /** Downloads the rows that match the filters. */
@@ -57,7 +57,8 @@ function cellsOf(row: ApprovalRow, people: Pick<PeopleNames, 'nameOf'>, siteUrl:
     row.space.replace(/^\w+:/, ''),
     row.definition.name,
     people.nameOf(row.requester),
-    stateOf(row).label,
+    // With `finalAt`, the label would have a local time.
+    stateOf({ ...row, finalAt: undefined }).label,
     detailsOf(row, people),
     open?.steps.map(({ name }) => name).join(', ') ?? '',
     named(open?.waitingFor),
@@ -73,5 +74,7 @@ function cellsOf(row: ApprovalRow, people: Pick<PeopleNames, 'nameOf'>, siteUrl:
     shownValueLines(row, people).join('\n'),
     String(evidence?.pageVersion ?? ''),
     deciderLines(row, people).join('\n'),
+    voteLines(row, people).join('\n'),
+    csvTime(row.finalAt),
   ];
 }

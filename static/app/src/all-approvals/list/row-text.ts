@@ -8,6 +8,7 @@ import { allApprovalsTexts as texts } from '../../texts/all-approvals';
 import { approvalTexts } from '../../texts/approval';
 import { formatDate, formatIsoDate, formatTime, isToday } from '../../ui/dates';
 import type { Badge, Tone } from '../../ui/tone';
+import { voteLines } from './evidence-text';
 
 const TONES: Record<ApprovalRow['state'], Tone> = {
   stuck: 'bad',
@@ -29,7 +30,7 @@ const TONES: Record<ApprovalRow['state'], Tone> = {
 export const peopleIn = ({ requester, open, stuck, closed, reassign, evidence }: ApprovalRow): readonly string[] => [
   requester,
   ...[peopleInWait(open), stuck?.deactivated, closed?.by, evidence?.originalRequester].flatMap((each) => each ?? []),
-  ...peopleInText({ text: evidence?.shownValues.flat() ?? [] }),
+  ...peopleInText({ text: [...(evidence?.shownValues ?? []), ...(closed?.votes ?? [])].flat() }),
   ...(closed?.steps ?? []).flatMap(({ by }) => by.flatMap(({ delegateOf }) => delegateOf ?? [])),
   ...reassign.map(({ from }) => from),
 ];
@@ -73,7 +74,7 @@ export function badgeOf(row: ApprovalRow, now: number): Badge {
 
 /** The line below the state. */
 export const detailsOf = (row: ApprovalRow, people: Pick<PeopleNames, 'nameOf'>): string =>
-  joined(alsoOverdueOf(row), causeOf(row, people), row.closed?.isArchived && texts.archived);
+  joined(alsoOverdueOf(row), causeOf(row, people), ...voteLines(row, people), row.closed?.isArchived && texts.archived);
 
 const alsoOverdueOf = ({ open }: ApprovalRow): string | undefined =>
   open?.holdUp === 'overdue' || open?.overdueSince === undefined

@@ -2,6 +2,7 @@ import type { DefinitionForm, SpaceOfDefinition } from '../../../../../src/app/c
 import {
   DEFAULT_DEADLINE,
   DEFAULT_DEFINITION,
+  DEFAULT_MODERATED_VOTE,
   DEFAULT_STEP,
   DEFAULT_VOTE,
 } from '../../../../../src/base/shared/steps/defaults';
@@ -105,6 +106,12 @@ export const newVote = (): VoteForm => ({
   ],
   ...DEFAULT_VOTE,
 });
+
+/** A vote that gains or loses its moderator gets the matching default for ties, unless it has another rule. */
+export function withModerator(vote: VoteForm, moderator: string | undefined): VoteForm {
+  const defaultTie = (person?: string) => (person === undefined ? DEFAULT_VOTE : DEFAULT_MODERATED_VOTE).tie;
+  return { ...vote, moderator, tie: vote.tie === defaultTie(vote.moderator) ? defaultTie(moderator) : vote.tie };
+}
 
 /** Also resets the settings that don't apply to a vote: rejections, change requests, and some quorum types. */
 export function withVote({ vote: _before, ...step }: StepForm, vote: VoteForm | undefined): StepForm {

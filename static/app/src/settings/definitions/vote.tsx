@@ -5,7 +5,7 @@ import { type FormPart, member } from '../../form/part';
 import { type OptionalSetting, optional } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
 import { TextField } from '../../ui/text-field';
-import { newVote, type StepForm, type VoteForm, withVote } from './form';
+import { newVote, type StepForm, type VoteForm, withModerator, withVote } from './form';
 import { listerFor, type NameLister } from './words';
 
 const texts = definitionTexts.vote;
@@ -62,7 +62,7 @@ function VoteFields({ part }: { part: FormPart<VoteForm> }): ReactElement {
         part={{
           ...moderator,
           value: moderator.value ?? '',
-          onChange: (person) => moderator.onChange(person || undefined),
+          onChange: (person) => part.onChange(withModerator(part.value, person || undefined)),
         }}
         label={texts.moderator}
         hint={texts.moderatorHint}
