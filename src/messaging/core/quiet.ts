@@ -47,6 +47,15 @@ export function deferForQuietHours(row: Notification, until: Instant | undefined
   return mayWait ? { ...row, retryAt: until, waitsFor: 'quiet-hours' } : row;
 }
 
+/**
+ * Whether a request that was held back has yet to be tried. When quiet hours end, it first waits to see whether it
+ * joins a list, and is then released with `goesAlone`.
+ */
+export const isStillHeld = (request: Notification): boolean =>
+  request.progress.status === 'pending' &&
+  request.attempts === 0 &&
+  (request.waitsFor === 'quiet-hours' || request.waitsFor === 'list' || request.goesAlone === true);
+
 /** Whether a new message is still to go out. That includes an emailed request that an admin has sent to Slack. */
 export const isUnsent = ({ progress, isOwedInSlack }: Notification): boolean =>
   progress.status === 'pending' || isOwedInSlack === true;

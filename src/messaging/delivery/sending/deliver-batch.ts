@@ -16,11 +16,12 @@ import {
   selectChannelRequests,
 } from '../../core/channel/requests';
 import { preferredWorkspace, type Site } from '../../core/delivery';
+import { requestKey } from '../../core/keys';
 import { nextListUpdateAt } from '../../core/list';
 import type { Notification, Operation, PlannedNotification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
 import { isReaderDropped } from '../../core/obsolete';
-import { type Preferences, unlessNearDeadline } from '../../core/quiet';
+import { isStillHeld, type Preferences, unlessNearDeadline } from '../../core/quiet';
 import { waitLimitOf } from '../../core/stall';
 import { latestCorrelation } from '../../core/trace';
 import { WORDING, wordingIn } from '../../templates/store';
@@ -100,6 +101,8 @@ const START_WINDOW_MS = 15_000;
 const MIN_START_WINDOW_MS = 2_000;
 /** By then, any invocation that overlapped with this one has ended. */
 const SECOND_LOOK_MS = 60_000;
+/** How long a reminder waits before it looks again whether its request has gone out. */
+const AFTER_REQUEST_MS = 60_000;
 const NO_PEOPLE: People = new Map();
 
 export function createBatchDelivery(deps: BatchDeliveryDeps) {
@@ -191,6 +194,10 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     const values = await store.getMany(
       distinctRefs([
         ...notifications.refsTo(record, [...plan, ...channelRequestsFor(snapshot, plan), ...parentRequestsOf(plan)]),
+        ...notifications.refsTo(
+          record,
+          plan.flatMap((planned) => requestRepeatedBy(planned, snapshot) ?? []),
+        ),
         ...lookups.flatMap(({ accounts, team }) => directory.refs(accounts, team)),
         ...preferences.refs([...readers]),
         ...pauses.refs(teams),
@@ -325,6 +332,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
           Math.max(
             notBefore,
             latestRow.mayLandUntil ?? 0,
+            turnAfterRequest(latestRow, batch, at),
             heldUntil(latestRow, doing, { at, people: peopleFor(planned) }),
           ),
         waitLimit: (latestRow) => waitLimitOf(latestRow, pauses.stalls.stalledSince(latestRow.slack?.team), respondBy),
@@ -360,6 +368,24 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     const slackLookup = account === undefined ? undefined : people.get(account)?.slack;
     return slackLookup?.type === 'unresolved' ? at + slackLookup.retryAfterMs : at;
   }
+}
+
+function requestRepeatedBy(
+  { kind, step, recipient }: PlannedNotification,
+  snapshot: Snapshot,
+): PlannedNotification | undefined {
+  if (kind !== 'reminder' || recipient === undefined) return undefined;
+  const round = snapshot.groupOf(step)?.readers.get(recipient);
+  return round === undefined ? undefined : requestKey({ step, recipient, round });
+}
+
+/** A reminder doesn't overtake a request that was held back, unless the reader has no time to lose. */
+function turnAfterRequest(row: Notification, { snapshot, existing }: Batch, at: Instant): Instant {
+  const planned = requestRepeatedBy(row, snapshot);
+  const request = planned && existing(planned);
+  if (request === undefined || !isStillHeld(request) || row.progress.status !== 'pending') return at;
+  if (snapshot.isUrgent?.(row)) return at;
+  return unlessNearDeadline(at + AFTER_REQUEST_MS, snapshot.deadlineOf?.(row)) ?? at;
 }
 
 const isPosted = (row: Notification | undefined): boolean => row?.slack?.posted !== undefined;
