@@ -193,3 +193,20 @@ it.each([
   const mails = story.sandbox.mail.all().filter(({ to }) => to.address?.startsWith('cleo'));
   expect(titlesOf(mails).filter((title) => title?.startsWith('Swap'))).toEqual(titles);
 });
+
+it('tells a delegate who was asked by email when the absence ends, and nothing more at the outcome', async () => {
+  const story = await started([step(['ben'])]);
+  const from = story.sandbox.clock.now();
+  const absence = { from, until: from + 3_600_000, definitions: 'all', to: [PEOPLE.dev.accountId] };
+  accepted(await story.own('delegations/save', 'ben', absence));
+  await story.settle(5);
+  expect(story.mailsTo('dev')).toHaveLength(1);
+
+  await story.hours(2);
+  expect(titlesTo(story, 'dev').slice(1)).toEqual(['No decision needed']);
+  expect(story.mailsTo('dev')[1]?.text).toContain('You can no longer decide for Ben Castle.');
+
+  await story.decide('ben', 'approve');
+  await story.hours(1);
+  expect(story.mailsTo('dev')).toHaveLength(2);
+});

@@ -1,9 +1,9 @@
 import { oneLine } from '../../../clients/mail/text';
 import { phrase } from '../../../messaging/templates/phrase';
 import type { Step } from '../../core/model';
-import { seatsInvolving } from '../planning/closing';
+import { isFormerDelegate, seatsInvolving } from '../planning/closing';
 import { withoutOwnDecision } from './closed-request';
-import { type ApprovalMessage, type MessageSource, nameFor, say } from './message';
+import { type ApprovalMessage, type MessageSource, nameFor, namesFor, say } from './message';
 import { outcomeMessage } from './outcome';
 
 /** Notices that tell an approver that they are no longer asked. */
@@ -40,5 +40,16 @@ export function closingEmail(source: MessageSource): ApprovalMessage {
     const to = step.approvers.find(({ id }) => id === reader)?.left?.to;
     return to === undefined ? say(inStep, 'removed') : say(inStep, 'reassigned', { to });
   }
-  return approval.status === 'pending' ? withoutOwnDecision(inStep, step, reader) : outcomeMessage(inStep, approval);
+  if (approval.status !== 'pending') return outcomeMessage(inStep, approval);
+
+  const message = withoutOwnDecision(inStep, step, reader);
+  const covered = seatsInvolving(step, reader).filter((seat) => isFormerDelegate(step, seat, reader));
+  if (covered.length === 0) return message;
+  // A delegate who is named again gets no second request.
+  const names = namesFor(
+    reader,
+    covered.map(({ id }) => id),
+  );
+  const note = phrase`You can no longer decide for ${names}. If you become their delegate again while this is open, the earlier request applies again.`;
+  return { ...message, notes: [note] };
 }

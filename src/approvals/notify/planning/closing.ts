@@ -1,6 +1,7 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { isExternal } from '../../../base/shared/brand';
 import { awaitsRestore } from '../../core/approval';
+import { runningDelegatesOf } from '../../core/cover/inability';
 import type { Approval, Approver, Step } from '../../core/model';
 import { closingDecisionOf } from '../../core/steps/decisions';
 import { hasOutsideSeat } from '../../core/steps/outsiders';
@@ -18,8 +19,8 @@ export const seatsInvolving = ({ approvers }: Step, person: PersonId): readonly 
   );
 
 /**
- * Whether the person's closing email is due: the outcome is final, or they haven't decided and can't be needed again
- * without a new request. The requester gets the outcome in a notice instead.
+ * Whether the person's closing email is due: the outcome is final, they are no longer a delegate, or they haven't decided
+ * and can't be needed again without a new request. The requester gets the outcome in a notice instead.
  */
 export function isOverFor(approval: Approval, person: PersonId): boolean {
   // Outsiders hear nothing while sharing with them is stopped, or the subject is deleted.
@@ -31,12 +32,16 @@ export function isOverFor(approval: Approval, person: PersonId): boolean {
   return approval.steps.every((step) => step.status === 'left-out' || isReleasedFrom(approval, step, person));
 }
 
-/** Whether each of the person's seats in the step was given up, or others have decided for good. */
+/** Whether the person was a delegate for this seat, and that ended before they decided. */
+export const isFormerDelegate = (step: Step, seat: Approver, person: PersonId): boolean =>
+  seat.id !== person && deciderOf(seat) !== person && !runningDelegatesOf(step, seat.id).includes(person);
+
+/** Whether each of the person's seats in the step was given up or delegated no longer, or others have decided for good. */
 function isReleasedFrom({ terms }: Approval, step: Step, person: PersonId): boolean {
   // An undo or a change of content reopens a step without a new request to those who hadn't decided.
   const areDecisionsFinal = terms.undoMinutes === 0 && terms.changes.onChange !== 'ask-again';
   return seatsInvolving(step, person).every((seat) => {
-    if (seat.left !== undefined) return true;
+    if (seat.left !== undefined || isFormerDelegate(step, seat, person)) return true;
     const needsNoDecision = step.status === 'approved' || (step.status === 'open' && seat.decision !== undefined);
     return areDecisionsFinal && needsNoDecision && deciderOf(seat) !== person;
   });
