@@ -4,6 +4,7 @@ import { type AccountId, type ApprovalId, accountsAmong, isExternal } from '../.
 import { err, ok } from '../../base/shared/result';
 import type { ClickOutcome, SlackClicks, SlackRecord, UserAction } from '../../messaging/bridge/engine';
 import type { Connections } from '../../messaging/workspaces/connections';
+import type { SlackIdentity } from '../../site/people/trust';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import { SEEN_EARLIER } from '../core/content/seen';
 import type { Approval } from '../core/model';
@@ -26,6 +27,7 @@ import { retryAskedBy } from './retry-click';
 type Deps = DialogServices & {
   approvals: Pick<Approvals, 'load' | 'submit' | 'queueCheck'>;
   upkeep: Pick<ApprovalUpkeep, 'extendLimitsForPause'>;
+  people: { trust: Pick<SlackIdentity, 'loadKnownAccount'> };
   access: Pick<SubjectAccess, 'fetchAccess'>;
   connections: Pick<Connections, 'all'>;
   /** Loads the comment texts, keyed by the sequence number of their decision or question. */
@@ -76,6 +78,16 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
     return refusal === 'already-saving' ? ok({ text: answer.text }) : err(answer);
   }
 
+  /** Runs while Slack waits, which is the only time at which a refusal can keep a form open. */
+  const submitNow: typeof submit = async (stored, command, click, attempts) => {
+    if (command.type === 'reassign-in-slack') {
+      const { findReassignRefusal } = await import('./reassign-trial');
+      const refusal = await findReassignRefusal(deps.people.trust, stored, command, click);
+      if (refusal !== undefined) return err(refusal);
+    }
+    return submit(stored, command, click, attempts);
+  };
+
   function retryCommand(approval: Approval, action: UserAction): ReturnType<SlackRecord['commandFor']> {
     const retry = retryAskedBy(approval, action);
     if (!retry.ok) return retry;
@@ -112,7 +124,7 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
         if (!command.ok) return command;
         return ok({
           what: command.value,
-          run: (id, attempts, receipt) => submit(stored, command.value, { ...id, ...receipt }, attempts),
+          run: (id, attempts, receipt) => submitNow(stored, command.value, { ...id, ...receipt }, attempts),
         });
       },
       async noteRefused(action) {

@@ -3,7 +3,7 @@ import type { Receipt } from '../../base/ledger/submission';
 import type { Clock } from '../../base/ports';
 import { isKeyOf, readOrThrow } from '../../base/shared/parse';
 import { err, ok } from '../../base/shared/result';
-import type { ClickOutcome, SlackClicks, SlackRecord, UserAction } from '../../messaging/bridge/engine';
+import type { ClickOutcome, RefusedClick, SlackClicks, SlackRecord, UserAction } from '../../messaging/bridge/engine';
 import { refusedBy } from '../../messaging/bridge/words';
 import type { SlackIdentity } from '../../site/people/trust';
 import { logFieldsOf } from '../core/assignment';
@@ -15,17 +15,17 @@ import type { Assignments } from '../store/assignments';
 import { assignmentCodec, type StoredAssignment } from '../store/store';
 import type { WorkForms } from './forms';
 import { parseQueuedCommand, type QueuedCommand, queuedCommandSchema } from './queued-commands';
-import { createClickSubmit } from './submit';
+import { createClickSubmit, loadChosenAccount, samePersonRefusal } from './submit';
 
 export type AssignmentClickDeps = {
   clock: Clock;
   assignments: Pick<Assignments, 'records' | 'queueCheck'>;
-  people: { trust: Pick<SlackIdentity, 'resolveAccount'> };
+  people: { trust: Pick<SlackIdentity, 'resolveAccount' | 'loadKnownAccount'> };
   forms: WorkForms;
 };
 
 /** The buttons and forms of one work item's messages. */
-export function createAssignmentClicks({ assignments, forms, clock }: AssignmentClickDeps): SlackClicks {
+export function createAssignmentClicks({ assignments, people, forms, clock }: AssignmentClickDeps): SlackClicks {
   const submit = createClickSubmit(assignments, clock);
 
   /** Stores the click for the router to check. A refusal hands back the reason that the person had `written`. */
@@ -38,6 +38,17 @@ export function createAssignmentClicks({ assignments, forms, clock }: Assignment
     const outcome = await submit(id, { ...received, by: command.by, command }, options);
     if (!outcome.ok) return err({ ...outcome.error, written: command.reason });
     return ok({ ...outcome.value, queueCheck: (clicked) => assignments.queueCheck([id], clicked) });
+  }
+
+  async function findChoiceRefusal(
+    { state, submitted = [], commands: appliedIds }: StoredAssignment,
+    command: QueuedCommand,
+    { id }: CommandId,
+  ): Promise<RefusedClick | undefined> {
+    // Clicks that wait for their check may change the answer, and a repeated submission has had its own.
+    if (submitted.length > 0 || appliedIds.includes(id)) return undefined;
+    const chosen = await loadChosenAccount(people.trust, command);
+    return chosen && samePersonRefusal(state, command, chosen);
   }
 
   async function buildForm(state: Assignment, action: UserAction): ReturnType<SlackRecord['buildForm']> {
@@ -65,8 +76,11 @@ export function createAssignmentClicks({ assignments, forms, clock }: Assignment
         if (!command.ok) return command;
         return ok({
           what: command.value,
-          run: (commandId, attempts, receipt) =>
-            storeCommand(id, command.value, { ...commandId, ...receipt }, { attempts, current }),
+          async run(commandId, attempts, receipt) {
+            const refusal = await findChoiceRefusal(current, command.value, commandId);
+            if (refusal !== undefined) return err(refusal);
+            return storeCommand(id, command.value, { ...commandId, ...receipt }, { attempts, current });
+          },
         });
       },
       buildForm: (action) => buildForm(state, action),

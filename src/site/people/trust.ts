@@ -56,14 +56,22 @@ export function createSlackIdentity({ store, cache, find, emailMatcher, setting,
 
   /** Tries the Slack user's link, then their cached match, and then a search. */
   async function findAccount(pair: SlackPair, among: readonly AccountId[] = []): Promise<FoundAccount> {
+    const { found, values } = await loadStoredMatch(pair);
+    return found ?? searchAccount(pair, values, among);
+  }
+
+  /** `found` is undefined if only a search can tell. */
+  async function loadStoredMatch(
+    pair: SlackPair,
+  ): Promise<{ readonly found?: FoundAccount; readonly values: ReadonlyMap<string, unknown> }> {
     const aliases = aliasesOf(pair, await knownWorkspaces());
     const values = await store.getMany(aliases.flatMap((alias) => [linkRef(userKey(alias)), cache.refOfUser(alias)]));
     const { links, wasUnlinked } = parseUserEnds(aliases, values);
-    if (links.length > 1) return err('not-linked');
+    if (links.length > 1) return { found: err('not-linked'), values };
     const [link] = links;
-    if (link !== undefined) return ok({ account: link.account, link });
+    if (link !== undefined) return { found: ok({ account: link.account, link }), values };
     const cachedAccount = wasUnlinked ? undefined : await cache.loadMatchedAccount(aliases, values);
-    return cachedAccount === undefined ? searchAccount(pair, values, among) : ok({ account: cachedAccount });
+    return { found: cachedAccount === undefined ? undefined : ok({ account: cachedAccount }), values };
   }
 
   /**
@@ -169,6 +177,11 @@ export function createSlackIdentity({ store, cache, find, emailMatcher, setting,
     async resolveAccount(team: SlackPair['team'], user: SlackPair['user'], among?: readonly AccountId[]) {
       const found = await findAccount({ team, user }, among);
       return found.ok ? ok(found.value.account) : found;
+    },
+    /** What `resolveAccount` would return, if that needs no search. Quick enough for a person who is waiting. */
+    async loadKnownAccount(team: SlackPair['team'], user: SlackPair['user']): Promise<AccountId | undefined> {
+      const { found } = await loadStoredMatch({ team, user });
+      return found?.ok ? found.value.account : undefined;
     },
     checkTrust,
     /** After `still-looking`: how long Slack or Jira asked Baton to wait, if they did. */

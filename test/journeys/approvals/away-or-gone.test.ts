@@ -92,6 +92,19 @@ describe('a person who is away', () => {
     expect(told('ada', 'Not available')).toEqual([]);
   });
 
+  it('is said to be back for as long as the approval waits for them', async () => {
+    await goAway('ben', 14 * DAY_MS);
+    await story.define('Both', [step(['ben', 'cleo'])]);
+    await story.start('Both');
+
+    await story.command('ben', 'back');
+    expect(told('ada', `<@${ben.slack}> is back. The approval still waits for them.`)).toHaveLength(1);
+
+    accepted(await story.decide('ben', 'approve'));
+    await story.sandbox.drain();
+    expect([told('ada', 'No action needed').length, told('ada', 'still waits')]).toEqual([1, []]);
+  });
+
   it('is reported once the delegate has used their only vote for someone else', async () => {
     await goAway('ben', 21 * DAY_MS, ['dev']);
     await goAway('cleo', 21 * DAY_MS, ['dev']);

@@ -279,7 +279,8 @@ it.each<[string, number, Fault[]]>([
   await asked();
   await story.press('ben', 'reassign-approval');
   takeDown();
-  await story.submit('ben', { person: PEOPLE.cleo.slack, reason: 'Away' });
+  // Only a search can tell that this Slack user has no account.
+  await story.submit('ben', { person: 'U0NOBODY1', reason: 'Away' });
   expect(hasButtons()).toBe(false);
 
   story.sandbox.faults.clear();

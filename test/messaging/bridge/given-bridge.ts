@@ -247,6 +247,7 @@ export function givenBridge(setting: Setting = {}) {
     upkeep: { readAndRefresh: noDialog, extendLimitsForPause: async (record) => record },
     reading: { read: noDialog },
     directory: { find: noDialog },
+    people: { trust: { loadKnownAccount: async () => undefined } },
     retryAction: () => Promise.reject(new Error('no action has failed')),
     requestAgain: () => Promise.reject(new Error('no approval has ended')),
     store,

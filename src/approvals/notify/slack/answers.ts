@@ -87,6 +87,7 @@ const INPUT_BY_REFUSAL: Partial<Record<ClickRefusal, string>> = {
   'question-too-long': COMMENT,
   'unknown-option': OPTIONS,
   'one-option-only': OPTIONS,
+  'second-step': SECOND_STEP,
 };
 
 /** With `click`, the text can give names and times. `written` is what the person typed, which isn't recorded. */

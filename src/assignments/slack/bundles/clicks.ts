@@ -13,8 +13,10 @@ import { refusedBy } from '../../../messaging/bridge/words';
 import { unknownAccessText, type View } from '../../../site/subjects/core/view';
 import { BUNDLE_FORMS, INPUT } from '../../notify/slack/actions';
 import { createSubmit } from '../../notify/slack/submissions';
+import { createAssignmentQueries } from '../../store/store';
 import type { AssignmentClickDeps } from '../engine';
 import { ALL_ITEMS, parseQueuedCommand, type QueuedCommand, queuedCommandSchema } from '../queued-commands';
+import { loadChosenAccount, samePersonRefusal } from '../submit';
 import {
   type Bundle,
   createBundles,
@@ -71,6 +73,15 @@ export function createBundleClicks(deps: AssignmentClickDeps & BundleListDeps & 
     return ok({ ...outcome.value, queueCheck: () => queue.push('relay', { id }) });
   }
 
+  /** Only the reader can be known to have all the work items, without loading each of them. */
+  async function findChoiceRefusal(bundle: Bundle, command: QueuedCommand): Promise<RefusedClick | undefined> {
+    const [first] = command.members ?? [];
+    if (first === undefined || isForLead(bundle)) return undefined;
+    if ((await loadChosenAccount(deps.people.trust, command)) !== bundle.to) return undefined;
+    const [member] = await createAssignmentQueries(deps.store).loadMany([first.id]);
+    return member && samePersonRefusal(member.state, { ...command, round: first.round }, bundle.to);
+  }
+
   async function buildForm(stored: StoredBundle, action: string): ReturnType<SlackRecord['buildForm']> {
     if (!isKeyOf(BUNDLE_FORMS, action)) return err(refusedBy('message-unknown'));
     const count = membersFor(stored.state, action).length;
@@ -91,8 +102,11 @@ export function createBundleClicks(deps: AssignmentClickDeps & BundleListDeps & 
       return ok({
         // This `run` is called while Slack waits. If the click is queued, `what` goes to the `run` below as JSON.
         what: command,
-        run: (commandId, attempts, receipt) =>
-          storeCommand(stored.id, command, { ...commandId, ...receipt }, { attempts, current: stored }),
+        async run(commandId, attempts, receipt) {
+          const refusal = await findChoiceRefusal(stored.state, command);
+          if (refusal !== undefined) return err(refusal);
+          return storeCommand(stored.id, command, { ...commandId, ...receipt }, { attempts, current: stored });
+        },
       });
     },
     buildForm: ({ action }) => buildForm(stored, action),
