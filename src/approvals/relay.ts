@@ -24,7 +24,7 @@ import { LABELS_WRITE } from './notify/keys';
 import { newsRowsOf, planNews } from './notify/news/plan';
 import { claimAddressNotices } from './notify/planning/address-notices';
 import { claimDelegateNotices } from './notify/planning/delegate-notices';
-import { mayChangeHeading } from './notify/planning/event-rules';
+import { mayChangeOutcomeNotice } from './notify/planning/event-rules';
 import { loadOutcomeNotices } from './notify/planning/outcome-notices';
 import { plan } from './notify/planning/plan';
 import { noticesToRedraw } from './notify/planning/questions';
@@ -134,7 +134,8 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     // Each run of delivery resolves the notices whose turn has ended. This event may plan no message, so ask for a run.
     if (hasEvent(outbox, 'turns.changed')) await services.queue.push('delivery', { record: id, rows: [] });
     await redrawAfterRemoval(outbox, currentSnapshot);
-    if (outbox.some(({ event }) => mayChangeHeading(approval, event))) await redrawOutcome(approval, currentSnapshot);
+    if (outbox.some(({ event }) => mayChangeOutcomeNotice(approval, event)))
+      await redrawOutcome(approval, currentSnapshot);
     await noteLeftOut(services, currentSnapshot, excludedRecipientsIn(approval, outbox));
     return withAddresses.created.length;
   }

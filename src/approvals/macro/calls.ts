@@ -7,6 +7,7 @@ import type { ViewSnapshot } from '../../features/first-views/engine';
 import { createWatch, watchInput } from '../../features/first-views/subject-watch';
 import type { Viewer } from '../../site/subjects/viewer';
 import { currentContent } from '../core/approval';
+import { groupBySeries } from '../core/verdict/verdict';
 import type { ApprovalServices } from '../services';
 import type { StoredApproval } from '../store/store';
 import { viewExpiryOf } from '../views/expiry';
@@ -47,11 +48,15 @@ export function createSignOffCalls(services: ApprovalServices) {
   function snapshotOf(stored: readonly StoredApproval[], viewer: AccountId): ViewSnapshot {
     const approvals = statesOf(stored);
     const at = clock.now();
-    const current = currentAmong(approvals).map((approval) => {
-      const { digest, version = 0 } = currentContent(approval);
-      return { approval, digest, version };
+    // Each series is worded alone, because finding out which of them show would need their definitions.
+    const content = groupBySeries(approvals).map((series) => {
+      const current = currentAmong(series).map((approval) => {
+        const { digest, version = 0 } = currentContent(approval);
+        return { approval, digest, version };
+      });
+      return toSignOffs(current, series, { at, viewer });
     });
-    return { content: toSignOffs(current, approvals, { at, viewer }), expiresAt: viewExpiryOf(approvals, at) };
+    return { content, expiresAt: viewExpiryOf(approvals, at) };
   }
 
   return {

@@ -9,6 +9,7 @@ import type { Viewer } from '../../site/subjects/viewer';
 import { currentContent } from '../core/approval';
 import { assumesSubjectIsReadable } from '../core/commands/sync-subject';
 import type { Approval } from '../core/model';
+import { findArchivedDefinitions } from '../notify/archived';
 import type { ApprovalServices } from '../services';
 import type { StoredApproval } from '../store/store';
 import type { SignOffsView } from './contract';
@@ -25,7 +26,15 @@ import {
 type SignOffDeps = ReaderZoneDeps &
   Pick<
     ApprovalServices,
-    'clock' | 'log' | 'confluence' | 'subjects' | 'approvals' | 'upkeep' | 'loadApprovals' | 'checkVersions'
+    | 'clock'
+    | 'log'
+    | 'confluence'
+    | 'subjects'
+    | 'approvals'
+    | 'definitions'
+    | 'upkeep'
+    | 'loadApprovals'
+    | 'checkVersions'
   >;
 
 type SignOffRequest = {
@@ -123,7 +132,8 @@ export function createReadSignOffs(deps: SignOffDeps) {
     const timeZone = showsFinalTime
       ? await resolveReaderZone(deps, request.viewer ?? request.exporter, 'cached')
       : undefined;
-    const signOffs = toSignOffs(current, statesOf(stored), { ...readerOf(request), timeZone });
+    const archived = await findArchivedDefinitions(deps.definitions, statesOf(stored));
+    const signOffs = toSignOffs(current, statesOf(stored), { ...readerOf(request), timeZone }, archived);
     return { stored, signOffs: withIncludedNote(signOffs, state.content.included, request) };
   }
 

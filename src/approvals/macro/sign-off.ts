@@ -12,7 +12,7 @@ import { type WaitState, waitStateOf } from '../core/turns/wait-state';
 import { answerNotes } from '../notify/words/answer-notes';
 import { missingText } from '../notify/words/conditions';
 import { byRuleText } from '../notify/words/rule';
-import { BY_RULE, changedSinceLabelOf, passedLabelOf } from '../notify/words/status';
+import { BY_RULE, changedSinceLabelOf, passedLabelOf, renewingLabelOf } from '../notify/words/status';
 import { HOLD_UP_LABELS, namedCauseOf } from '../notify/words/wait-state';
 import { withoutTimes } from '../views/card-view';
 import type { AllowedActionsView } from '../views/contract';
@@ -58,6 +58,38 @@ export function toSignOff(compared: PageComparison, context: SignOffContext): Si
       : closedVerdict({ approval, version, digest }, context);
   return { ...baseSignOff(approval, digest), ...verdict };
 }
+
+/**
+ * Adds a renewal to the sign-off of the approval that it renews, which keeps deciding the state. `open` is the
+ * renewal's own sign-off, which it lacks once it only waits to become final.
+ */
+export function withRenewal(
+  signOff: SignOff,
+  { approval, open }: { readonly approval: ClosedApproval; readonly open?: SignOff },
+  context: SignOffContext,
+): SignOff {
+  const { action, returned, links = [] } = open ?? {};
+  const isPlainlyApproved = signOff.tone === 'good';
+  const ownTask = action === 'decide' || action === 'resubmit' ? RENEWAL_TASKS[action] : undefined;
+  const renewalNote = ownTask ?? (isPlainlyApproved ? undefined : 'Its renewal is open.');
+  return {
+    ...signOff,
+    headline: isPlainlyApproved ? renewingLabelOf(approval) : signOff.headline,
+    notes: [
+      ...(isPlainlyApproved ? [approvedBy(approval, context)] : []),
+      ...signOff.notes,
+      ...(renewalNote === undefined ? [] : [[renewalNote]]),
+    ],
+    links: signOff.links.length > 0 ? signOff.links : links,
+    action,
+    returned,
+  };
+}
+
+const RENEWAL_TASKS = {
+  decide: 'The renewal needs your decision.',
+  resubmit: 'An approver requested changes in the renewal.',
+};
 
 /** The parts that every verdict shares. `digest` is the content that the rows are compared with. */
 export const baseSignOff = (approval: Approval, digest: string): Omit<SignOff, 'tone' | 'headline'> => ({

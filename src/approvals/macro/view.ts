@@ -1,3 +1,4 @@
+import type { DefinitionId } from '../../base/shared/brand';
 import type { IncludedPages } from '../../site/subjects/core/model';
 import { isDeleted } from '../core/approval';
 import { hasEarlierDecisions } from '../core/content/approved-text';
@@ -14,6 +15,7 @@ import {
   isSeriesAbandoned,
   seriesIdOf,
   seriesOf,
+  shownVerdictsOf,
 } from '../core/verdict/verdict';
 import { includedSentence } from '../notify/words/included';
 import type { SignOff } from './contract';
@@ -26,6 +28,7 @@ import {
   passedHeadline,
   type SignOffContext,
   toSignOff,
+  withRenewal,
 } from './sign-off';
 
 /** Chooses which of a page's approvals the sign-off macro shows, and in which order. `sign-off.ts` words each one. */
@@ -84,24 +87,45 @@ function withoutDetails({ id, status }: Approval): SignOff {
   return status === 'rejected' ? { ...shown, tone: 'bad', headline: 'Approval rejected' } : shown;
 }
 
-/** For the page's current version. `current` is newest first, and `approvals` includes those that were replaced. */
+/**
+ * For the page's current version. `current` is newest first, and `approvals` includes those that were replaced. A series
+ * that has no part in the page's state, such as a direct request beside a definition, shows only as the viewer's task.
+ */
 export function toSignOffs(
   current: readonly PageComparison[],
   approvals: readonly Approval[],
   reader: SignOffReader,
+  archived?: readonly DefinitionId[],
 ): readonly SignOff[] {
-  const shown = current.filter((compared, index) => !isLeftOut(compared, current, index, approvals));
-  const signOffs = shown.map((compared): SignOff => {
+  const verdicts = shownVerdictsOf(approvals, AS_RECORDED, archived);
+  const isRenewal = ({ approval }: PageComparison) => verdicts.some(({ renewal }) => renewal?.id === approval.id);
+  const isPartOfState = ({ approval }: PageComparison) =>
+    verdicts.some((verdict) => seriesIdOf(verdict.approval) === seriesIdOf(approval));
+  const shown = current
+    .filter((compared, index) => !isLeftOut(compared, current, index, approvals) && !isRenewal(compared))
+    .filter((compared) => isPartOfState(compared) || isOwnTask(toSignOff(compared, reader)));
+
+  function signOffOf(compared: PageComparison): SignOff {
     const earlier = approvedAmong(approvals).find((other) => sharesHistory(other, compared.approval));
     const lastApproved = earlier && closingVersionOf(earlier);
     const signOff = isDeleted(compared.approval)
       ? withoutDetails(compared.approval)
       : toSignOff(compared, { ...reader, lastApproved, hasOthers: shown.length > 1 });
     return isCancelledAfterObjection(compared.approval) ? { ...signOff, tone: 'warning' } : signOff;
+  }
+
+  const signOffs = shown.map((compared): SignOff => {
+    const { approval } = compared;
+    const renewal = verdicts.find((verdict) => verdict.approval.id === approval.id)?.renewal;
+    if (renewal === undefined || approval.status !== 'approved') return signOffOf(compared);
+    const open = current.find((other) => other.approval.id === renewal.id);
+    return withRenewal(signOffOf(compared), { approval, open: open && signOffOf(open) }, reader);
   });
   const sorted = signOffs.sort((one, other) => rankOf(one) - rankOf(other));
   return forReader(sorted.length === 0 ? [{ ...NO_APPROVAL, action: 'request' }] : sorted, reader);
 }
+
+const isOwnTask = ({ action }: SignOff): boolean => action === 'decide' || action === 'resubmit';
 
 /** Whether two different approvals are in the same series, or are both direct requests. */
 const sharesHistory = (one: Approval, other: Approval): boolean =>
@@ -135,8 +159,7 @@ function isLeftOut(
 const TONES: readonly SignOff['tone'][] = ['bad', 'warning', 'waiting', 'good', 'quiet'];
 
 /** The viewer's own task comes first, then problems, so that one approval never hides another's rejection. */
-const rankOf = ({ action, tone }: SignOff): number =>
-  action === 'decide' || action === 'resubmit' ? -1 : TONES.indexOf(tone);
+const rankOf = (signOff: SignOff): number => (isOwnTask(signOff) ? -1 : TONES.indexOf(signOff.tone));
 
 /** For a version that is no longer the page's current one. `approved` holds the page's final approvals. */
 export function toEarlierSignOffs(

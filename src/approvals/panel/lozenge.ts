@@ -5,7 +5,7 @@ import type { SubjectKey } from '../../site/subjects/core/model';
 import type { ClosedApproval } from '../core/model';
 import { findArchivedDefinitions } from '../notify/archived';
 import { type Byline, shownAsProvisional, toByline, toLozenge } from '../notify/subject/state-property';
-import { passedLabelOf } from '../notify/words/status';
+import { subjectLabelOf } from '../notify/words/status';
 import type { ApprovalServices } from '../services';
 
 /**
@@ -47,4 +47,4 @@ const buildFinalAtLabel = async (
   approval: ClosedApproval,
   reader?: AccountId,
 ): Promise<string> =>
-  `${passedLabelOf(approval)}, final at ${clockTime(approval.finalAt, await resolveReaderZone(services, reader, 'cached'))}`;
+  `${subjectLabelOf(approval)}, final at ${clockTime(approval.finalAt, await resolveReaderZone(services, reader, 'cached'))}`;

@@ -2,7 +2,7 @@ import type { Instant } from '../../base/shared/brand';
 import { currentContent, isDeleted, isSameContent, isShownToPeople } from '../core/approval';
 import { isDirect } from '../core/direct';
 import type { Approval } from '../core/model';
-import { subjectTurnsOf } from '../core/turns/closed-turns';
+import { stillValidUntil, subjectTurnsOf } from '../core/turns/closed-turns';
 import { awaitsEditRenewal } from '../core/turns/edit-renewal';
 import {
   decidingApprovalIn,
@@ -31,6 +31,8 @@ function isShownInFull(approval: Approval, subjectApprovals: readonly Approval[]
   const successors = openOrApprovedAfter(approval, subjectApprovals);
   // A newer request takes over the next step at once, although the older record learns of it only through the queue.
   if (successors.length === 0 && hasNextStep(approval)) return true;
+  // An unanswered renewal decides nothing, but offers Request again while there is still time.
+  if (stillValidUntil(approval) !== undefined && approval.listing?.replacedBy === undefined) return true;
   if (subjectApprovals.some((other) => isFailedRequestFor(other, approval))) return false;
   if (overallVerdictOf(subjectApprovals, at)?.approval === approval) return true;
 

@@ -7,20 +7,17 @@ import { closedDirect, pendingDirect } from '../../support/direct-requests';
 import { closedApproval } from '../../support/running-approvals';
 
 const REJECTED: Partial<ClosedApproval> = { status: 'rejected' };
+const ACCEPTED = 'Direct request accepted';
 const OTHER_CONTENT = { basis: { digest: 'other', parts: {} } };
 
 it.each([
   ['an open one beside a newer approved one', [pendingDirect(1), closedDirect(2)], 'Waiting for approval'],
-  ['a cancelled one after an approved one', [closedDirect(1), closedDirect(2, { status: 'cancelled' })], 'Approved'],
+  ['a cancelled one after an approved one', [closedDirect(1), closedDirect(2, { status: 'cancelled' })], ACCEPTED],
   ['only a cancelled one', [closedDirect(1, { status: 'cancelled' })], 'Approval cancelled'],
   ['an approval of content that another rejected', [closedDirect(1, REJECTED), closedDirect(2)], 'Rejected'],
-  [
-    'an approval of corrected content',
-    [closedDirect(1, { ...REJECTED, ...OTHER_CONTENT }), closedDirect(2)],
-    'Approved',
-  ],
-  ['an approved restart', [closedDirect(1, REJECTED), closedDirect(2, { line: 'apr-direct-1' })], 'Approved'],
-  ['an approval after an outdated one', [closedDirect(1, { outdatedAt: 1 }), closedDirect(2)], 'Approved'],
+  ['an approval of corrected content', [closedDirect(1, { ...REJECTED, ...OTHER_CONTENT }), closedDirect(2)], ACCEPTED],
+  ['an approved restart', [closedDirect(1, REJECTED), closedDirect(2, { line: 'apr-direct-1' })], ACCEPTED],
+  ['an approval after an outdated one', [closedDirect(1, { outdatedAt: 1 }), closedDirect(2)], ACCEPTED],
   ['an approval after a definition’s rejection', [closedApproval(REJECTED), closedDirect(2)], 'Rejected'],
   ['a rejection after a definition’s approval', [closedApproval(), closedDirect(2, REJECTED)], 'Approved'],
   ['an open one after a definition’s approval', [closedApproval(), pendingDirect(2)], 'Approved'],

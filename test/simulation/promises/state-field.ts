@@ -1,8 +1,9 @@
 /** What the field "Baton approval" may read where it has other words than the lozenge. */
 const IN_FIELD: readonly (readonly [lozenge: RegExp, field: RegExp])[] = [
   [/, (not final yet|final at )/, /^Not final yet$/],
-  [/^Approved(, changed since)?$/, /^Direct request accepted$/],
-  [/^Vote closed, changed since$/, /^Vote closed$/],
+  [/^Direct request accepted, (changed since|renewal open)$/, /^Direct request accepted$/],
+  [/^Approved, renewal open$/, /^Approved$/],
+  [/^Vote closed, (changed since|renewal open)$/, /^Vote closed$/],
   [/^Waiting, content changed$/, /^Waiting for approval$/],
   [/^Approval no longer valid$/, /^No longer valid$/],
   // Baton can't write to a work item that it can't read.

@@ -178,7 +178,7 @@ function closedTurnOf(scene: Scene): Turn | undefined {
   if (/succeeded|page-archived/.test(notRenewed ?? '')) return undefined;
   // People hear of a renewal only if it couldn't start.
   const isAboutValidity = type === 'approval.lapsed' || (type === 'approval.renewing' && notRenewed !== undefined);
-  if (!isAboutValidity || wasRenewed(scene)) return undefined;
+  if (!isAboutValidity || wasRenewed(scene) || wasOverruled(scene)) return undefined;
   const endsAt = Math.min(nextInSeries(scene, /^approval\.(started|settled|shelved)$/), outOfReachSince(scene));
   return { topic: type.replace('approval.', ''), to: [contactOf(scene)], endsAt };
 }
@@ -236,6 +236,11 @@ const wasRenewed = ({ each, cases, entry }: Scene): boolean =>
     .filter(({ kept }) => kept.approval.follows === each.kept.key)
     .flatMap(({ entries }) => entries)
     .some(({ at, event }) => at <= entry.at && event.type === 'approval.settled' && event.outcome === 'approved');
+
+/** A rejection has already ended the approval, so the end of its validity is no news. */
+const wasOverruled = ({ each, entry }: Scene): boolean =>
+  each.entries.findLast(({ sequence, event }) => sequence < entry.sequence && event.type === 'line.changed')?.event
+    .isOverruled === true;
 
 function nextInSeries({ each, cases, entry }: Scene, type: RegExp): number {
   const entries = cases.flatMap((other) => (other.plan === each.plan ? other.entries : []));

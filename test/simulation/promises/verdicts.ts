@@ -167,7 +167,7 @@ const rowPromises = (list: string, rows: readonly ListRow[], series: Asked): str
       : [];
   });
 
-const saysThatItHolds = (label = ''): boolean => /^(Approved|Vote closed)/.test(label);
+const saysThatItHolds = (label = ''): boolean => /^(Approved|Vote closed|Direct request accepted)/.test(label);
 
 /** The surfaces that go by Baton's records. */
 async function copyPromises(day: Day, place: Place, allSeries: readonly Asked[]): Promise<string[]> {
@@ -262,8 +262,10 @@ async function readerPromises(day: Day, place: Place, recorded: readonly Asked[]
     const isGood = series.best.some(({ id }) => good.includes(id));
     // The macro also warns of an edit that leaves the verdict as it is.
     const mayWarn = day.world.text.get(place.id)?.at(day.stage.now()) !== undefined;
+    // A direct request shows only where no definition was used.
+    const mayBeLeftOut = series.plan.direct && allSeries.some(({ plan, best }) => !plan.direct && best.length > 0);
     return [
-      ...(isGood || !mayWarn ? compare('the macro', series, isGood) : []),
+      ...(isGood || !(mayWarn || mayBeLeftOut) ? compare('the macro', series, isGood) : []),
       ...(mayWarn && !isGood ? [] : rowPromises('the space’s page', rows, series)),
     ];
   });

@@ -57,10 +57,18 @@ export function turnChangeBy(listing: Approval['listing'], before: Approval): 'e
   if (countTurns(after) > countTurns(before)) return 'back';
   // A stuck step's turn passes between its vouchers and the requester, who may have no notice yet.
   if (before.steps.some((step) => awaitsCancelling(before, step) !== awaitsCancelling(after, step))) return 'back';
+  // The outcome of an unanswered renewal says whether the approval before it is still valid, and must be redrawn.
+  if (stillValidUntil(before) !== stillValidUntil(after)) return 'back';
   // A change that is still waiting must survive this listing, or its notices would never be updated.
   const unannouncedChange = before.listing?.turnChange;
   if (unannouncedChange !== undefined) return unannouncedChange;
   return serializeTurns(before) === serializeTurns(after) ? undefined : 'ended';
+}
+
+/** For a renewal that ended unanswered, the end of the validity of the approval before it, while that still holds. */
+export function stillValidUntil({ status, listing }: Approval): Instant | undefined {
+  const isUnanswered = status === 'expired' || status === 'rejected';
+  return isUnanswered && listing?.renews?.state === 'approved' ? listing.renews.validUntil : undefined;
 }
 
 const serializeTurns = (approval: Approval): string =>
@@ -171,11 +179,14 @@ function expiryTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
 }
 
 /**
- * Whether no one has to act when the validity ends: a newer approval has taken over, or the subject is archived, or
- * out of Baton's reach.
+ * Whether no one has to act when the validity ends: a newer approval has taken over, a rejection has already ended this
+ * one, or the subject is archived, or out of Baton's reach.
  */
 export const endsQuietly = (approval: ClosedApproval): boolean =>
-  approval.listing?.isRenewed === true || isDeferred(approval.notRenewed) || isOutOfReach(approval);
+  approval.listing?.isRenewed === true ||
+  approval.listing?.setAside === 'overruled' ||
+  isDeferred(approval.notRenewed) ||
+  isOutOfReach(approval);
 
 /** The turns to request approval again because the renewal couldn't start, or the approval has lapsed. */
 function validityTurns(approval: ClosedApproval): readonly ApprovalTurn[] {

@@ -1,4 +1,4 @@
-import { currentContent, isDeleted, isRenewal, isSameContent } from '../approval';
+import { currentContent, isDeleted, isRenewal, isSameContent, renewalTimeOf } from '../approval';
 import { rejectsFilesOf } from '../content/attachments';
 import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
@@ -42,7 +42,7 @@ export function listingsInSeries(
   const successors = new Map(sorted.map((other) => [other.id, listedInsteadOf(other, sorted)]));
 
   const wasApproved = (other: Approval) =>
-    other.status === 'approved' && !isDeleted(other) && !isRetracted(other, sorted);
+    other.status === 'approved' && !isDeleted(other) && (!isRetracted(other, sorted) || hasServedTerm(other, sorted));
 
   return (approval) => {
     const { id } = approval;
@@ -157,6 +157,14 @@ export function isRetracted(approval: Approval, onSubject: readonly Approval[]):
   if (rejection === undefined || approval.status === 'pending') return false;
   // `isSameContent` leaves out a work item's files, which `rejectsFilesOf` compares.
   return isSameContent(closingContent(rejection), closingContent(approval)) && rejectsFilesOf(rejection, approval);
+}
+
+/** Whether only the rejection of its renewal ended the approval, so that lists still name it as the last approved one. */
+function hasServedTerm(approval: ClosedApproval, onSubject: readonly Approval[]): boolean {
+  const { validUntil } = approval;
+  const rejection = overrulerOf(approval, onSubject);
+  if (validUntil === undefined || rejection === undefined) return false;
+  return rejection.startedAt >= renewalTimeOf(approval, validUntil);
 }
 
 /** Whether the stored listings of a subject's approvals are out of date. */

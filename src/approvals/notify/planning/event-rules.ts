@@ -214,6 +214,11 @@ export function mayChangeHeading({ status, terms }: Approval, { type }: Approval
   return type === 'steps.missing' || type === 'approval.lapsed' || type === 'line.changed';
 }
 
+/** The outcome of an unanswered renewal also says whether the approval before it is still valid. */
+export const mayChangeOutcomeNotice = (approval: Approval, event: ApprovalEvent): boolean =>
+  mayChangeHeading(approval, event) ||
+  (event.type === 'turns.changed' && approval.status !== 'pending' && approval.listing?.renews !== undefined);
+
 export const noticeFor = (approval: Approval, event: ApprovalEvent): Notice | undefined =>
   ruleOf(event).notice?.(event, approval);
 

@@ -13,7 +13,7 @@ import {
   openAmong,
   overallVerdictOf,
 } from '../../core/verdict/verdict';
-import { changedSinceLabelOf, passedLabelOf, VOID_LABEL } from '../words/status';
+import { renewingLabelOf, subjectLabelOf, VOID_LABEL } from '../words/status';
 import { HOLD_UP_LABELS } from '../words/wait-state';
 
 /**
@@ -81,9 +81,10 @@ const LABELS: Record<Exclude<State, 'approved' | 'accepted'>, string> = {
   lapsed: VOID_LABEL.lapsed,
 };
 
-function labelOf({ state, approval }: DecidingApproval): string {
-  if (state === 'provisional') return `${passedLabelOf(approval)}, not final yet`;
-  return state === 'approved' ? passedLabelOf(approval) : LABELS[state];
+function labelOf({ state, approval, renewal }: DecidingApproval): string {
+  if (state === 'provisional') return `${subjectLabelOf(approval)}, not final yet`;
+  if (state !== 'approved') return LABELS[state];
+  return renewal === undefined ? subjectLabelOf(approval) : renewingLabelOf(approval);
 }
 
 const UNCHECKED_LABELS = { page: 'Baton can’t check this page', 'work-item': 'Baton can’t check this work item' };
@@ -94,7 +95,7 @@ function changedLabelOf(verdict: DecidingApproval): string | undefined {
   const saysApproved = state === 'approved' || state === 'provisional';
   if (saysApproved && approval.unreadable !== undefined) return UNCHECKED_LABELS[approval.subject.kind];
   if (!hasChangedSinceDecision(approval)) return undefined;
-  if (state === 'approved') return changedSinceLabelOf(approval);
+  if (state === 'approved') return `${subjectLabelOf(approval)}, changed since`;
   return state === 'pending' ? 'Waiting, content changed' : undefined;
 }
 

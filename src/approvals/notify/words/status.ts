@@ -4,6 +4,7 @@ import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { Effect, Subject } from '../../../site/subjects/core/model';
 import { isPassedByVote, olderContentOf } from '../../core/approval';
 import { versionWith } from '../../core/content/page-versions';
+import { isDirect } from '../../core/direct';
 import type { Approval, ApprovalOutcome, ClosedApproval, ClosedStep, Decision, Step } from '../../core/model';
 import { hasEditorConsent } from '../../core/steps/editor-answers';
 import { type QuorumTally, tally } from '../../core/steps/quorum';
@@ -30,6 +31,13 @@ export function passedLabelOf(approval: Approval): string {
 
 /** For an approval that still counts after an edit, because its definition only reports edits. */
 export const changedSinceLabelOf = (approval: Approval): string => `${passedLabelOf(approval)}, changed since`;
+
+/** What "Approved" is called where it stands for the whole subject, so that a direct request passes for no definition's. */
+export const subjectLabelOf = (approval: Approval): string =>
+  isDirect(approval.definition) ? 'Direct request accepted' : passedLabelOf(approval);
+
+/** For an approval that counts while its renewal is open. */
+export const renewingLabelOf = (approval: Approval): string => `${subjectLabelOf(approval)}, renewal open`;
 
 /** The outcome within a sentence. */
 export const outcomeWordOf = (approval: Approval): string =>

@@ -21,22 +21,25 @@ export function toSpaceRow(approval: Approval, facts: Facts): SpaceRow | undefin
   if (stage === undefined) return undefined;
   const { page, earlier } = facts;
   const { id, definition, status } = approval;
-  const { version: coveredVersion = page.version } = status === 'pending' ? approval.basis : closingContent(approval);
-  const isEdited = page.version > coveredVersion && !hasApprovedText(approval, page.version);
-  const state = stateOf(approval, stage, isEdited, facts.at);
+  // An open renewal has the row, but the approval that it renews gives the state.
+  const deciding = status === 'pending' && earlier && approval.listing?.renews?.id === earlier.id ? earlier : approval;
+  const { version: coveredVersion = page.version } =
+    deciding.status === 'pending' ? deciding.basis : closingContent(deciding);
+  const isEdited = page.version > coveredVersion && !hasApprovedText(deciding, page.version);
+  const state = stateOf(deciding, stage, isEdited, facts.at);
   return {
     approvalId: id,
     page: { id: page.id, title: page.title, url: page.url },
     definition: { id: definition.id, name: definition.name },
     state,
-    isPassedByVote: isPassedByVote(approval) || undefined,
-    isByRule: approval.byRule,
+    isPassedByVote: isPassedByVote(deciding) || undefined,
+    isByRule: deciding.byRule,
     edit: isEdited ? { by: page.editedBy, at: page.editedAt } : undefined,
     ...(status === 'pending' && openProgressOf(approval)),
     ended: endOf(approval),
     ...approvedSummaryOf(status === 'approved' ? approval : earlier, page),
     finalAt: approval.status === 'approved' && !approval.settled ? approval.finalAt : undefined,
-    validUntil: validUntilOf(approval, state, facts),
+    validUntil: validUntilOf(deciding, state),
   };
 }
 
@@ -86,9 +89,5 @@ function approvedSummaryOf(
   };
 }
 
-/** While a renewal is pending, the approval that it renews stays valid. */
-function validUntilOf(approval: Approval, state: SpaceRow['state'], { earlier, at }: Facts): SpaceRow['validUntil'] {
-  if (approval.status === 'approved') return state === 'outdated' ? undefined : (approval.validUntil ?? 'never');
-  if (earlier?.status !== 'approved' || earlier.listing?.setAside !== undefined) return undefined;
-  return verdictOf([approval, earlier], at).holds ? earlier.validUntil : undefined;
-}
+const validUntilOf = (deciding: Approval, state: SpaceRow['state']): SpaceRow['validUntil'] =>
+  deciding.status === 'approved' && state !== 'outdated' ? (deciding.validUntil ?? 'never') : undefined;

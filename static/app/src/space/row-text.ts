@@ -3,6 +3,7 @@ import { causeText, holdUpBadge, peopleInWait } from '../approval/wait';
 import { joined, namesOf } from '../lists/names';
 import { passedLabel } from '../lists/passed-label';
 import type { PeopleNames } from '../people/people';
+import { headingTexts } from '../texts/heading';
 import { spaceTexts as texts } from '../texts/space';
 import { formatDate, formatIsoDate } from '../ui/dates';
 import type { Badge, Tone } from '../ui/tone';
@@ -35,15 +36,23 @@ export const peopleIn = ({
   ...[peopleInWait(open), ended?.by, (approved ?? approvedUnnumbered)?.by].flatMap((each) => each ?? []),
 ];
 
-export function badgeOf({ state, open, finalAt, isPassedByVote, isByRule }: SpaceRow, people: Names): Badge {
+/** Whether the row's open approval is a renewal, so that its state is that of the approval before it. */
+const isRenewing = ({ state, open }: SpaceRow): boolean =>
+  open !== undefined && (state === 'approved' || state === 'edited' || state === 'lapsed');
+
+export function badgeOf(row: SpaceRow, people: Names): Badge {
+  const { state, open, finalAt, isPassedByVote, isByRule } = row;
   const names = state === 'waiting' ? namesOf(open?.waitingFor ?? [], people) : '';
   const label = passedLabel({ state, finalAt, isPassedByVote, isByRule }) ?? texts.states[state];
+  if (isRenewing(row))
+    return { tone: TONES[state], label: state === 'approved' ? headingTexts.renewing(label) : label };
   return holdUpBadge(open) ?? { tone: TONES[state], label: names === '' ? label : texts.waitingFor(names) };
 }
 
 /** The line below the state, which names its cause. */
 export function causeOf(row: SpaceRow, people: Names): string {
   const { state, edit, open, ended } = row;
+  if (isRenewing(row)) return renewalProgressOf(row, people);
   switch (state) {
     case 'edited':
     case 'outdated':
@@ -77,11 +86,30 @@ const awaitedText = ({ open }: SpaceRow, people: Names): string | false =>
   texts.waitingFor(namesOf(open.waitingFor, people));
 
 function progressOf(row: SpaceRow, people: Names): string {
-  const { version, dueAt, dueOn } = row.open ?? {};
+  const version = row.open?.version;
   const isOverdue = row.state === 'overdue';
   return joined(
     awaitedText(row, people),
     !isOverdue && version !== undefined && texts.version(version),
-    dueAt !== undefined && (isOverdue ? texts.wasDue : texts.due)(dueOn ? formatIsoDate(dueOn) : formatDate(dueAt)),
+    dueText(row, isOverdue),
+  );
+}
+
+function renewalProgressOf(row: SpaceRow, people: Names): string {
+  const { open } = row;
+  const names = namesOf(open?.waitingFor ?? [], people);
+  const progress = joined(
+    holdUpBadge(open)?.label,
+    causeText(open, people),
+    names !== '' && texts.waitingFor(names),
+    dueText(row, open?.holdUp === 'overdue'),
+  );
+  return texts.renewal(progress || texts.states.waiting);
+}
+
+function dueText({ open }: SpaceRow, isOverdue: boolean): string | false {
+  const { dueAt, dueOn } = open ?? {};
+  return (
+    dueAt !== undefined && (isOverdue ? texts.wasDue : texts.due)(dueOn ? formatIsoDate(dueOn) : formatDate(dueAt))
   );
 }

@@ -18,7 +18,7 @@ import styles from './space.module.css';
 
 type Props = { rows: readonly SpaceRow[]; onRequested: () => void };
 
-/** States where no approval is open or covers the current text. */
+/** States in which no approval covers the current text. */
 const NEEDS_REQUEST: readonly SpaceRow['state'][] = ['outdated', 'edited', 'lapsed', 'rejected', 'expired'];
 const SOON_DAYS = 30;
 
@@ -92,13 +92,13 @@ function DateCell({ row: { validUntil } }: { row: SpaceRow }): ReactNode {
 }
 
 function Actions({
-  row: { page, definition, state, approved },
+  row: { page, definition, state, open, approved },
   onRequested,
 }: {
   row: SpaceRow;
   onRequested: () => void;
 }): ReactElement {
-  const needsRequest = NEEDS_REQUEST.includes(state);
+  const needsRequest = open === undefined && NEEDS_REQUEST.includes(state);
   const changesUrl = approved?.changesUrl;
   return (
     <div className={styles.actions}>

@@ -41,6 +41,8 @@ export const headingTexts = {
     notFinal: 'Vote closed, not final yet',
     edited: 'Vote closed, changed since',
   },
+  renewing: (approved: string) => `${approved}, renewal open`,
+  renewal: 'Renewal',
   byRule: 'Approved by rule',
   byRuleEdited: 'Approved by rule, changed since',
   /** In a column that otherwise names the people who decided. */

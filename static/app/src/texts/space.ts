@@ -44,6 +44,7 @@ export const spaceTexts = {
   edited: (name: string | undefined, date: string) =>
     name === undefined ? `The page was edited on ${date}` : `${name} edited the page on ${date}`,
   changed: 'The page changed',
+  renewal: (progress: string) => `Renewal: ${progress}`,
   version: (version: number) => `Version ${version}`,
   due: (date: string) => `due ${date}`,
   wasDue: (date: string) => `was due ${date}`,

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import type { Approval } from '../../../../src/approvals/core/model';
 import { rankOf } from '../../../../src/approvals/core/verdict/listing';
 import { toSpaceRow } from '../../../../src/approvals/overview/space/row-view';
+import { badgeOf, causeOf } from '../../../../static/app/src/space/row-text';
 import {
   ADA,
   BEN,
@@ -65,11 +66,29 @@ it('names the approvers, but no version, after Confluence has renumbered the app
   expect([row?.approved, row?.approvedUnnumbered]).toEqual([undefined, { by: [ADA], at: START }]);
 });
 
-it('shows when the earlier approval lapses while its renewal is open, unless it is outdated', () => {
-  const renewal = { ...waiting, follows: approved.id };
-  const endWith = (earlier: Approval) => toSpaceRow(renewal, { page: PAGE, earlier, at: START })?.validUntil;
+it.each([
+  ['is valid', START, PAGE, 'Approved, renewal open'],
+  ['has lapsed, before the sweep has noticed', END, PAGE, 'No longer valid'],
+  ['tolerates an edit', START, { ...PAGE, version: 2 }, 'Approved, changed since'],
+])('gives an open renewal’s row the state of the earlier approval, which %s', (_what, at, page, label) => {
+  const renewal: Approval = { ...waiting, listing: { renews: { id: approved.id, state: 'approved' } } };
+  const people = { nameOf: () => 'Ada' };
 
-  expect([endWith(approved), endWith({ ...approved, outdatedAt: START })]).toEqual([END, undefined]);
+  const row = toSpaceRow(renewal, { page, earlier: approved, at });
+
+  expect([badgeOf(row, people).label, causeOf(row, people), row.validUntil]).toEqual([
+    label,
+    'Renewal: Waiting for Ada',
+    END,
+  ]);
+});
+
+it('shows no validity while a request about an edit is open', () => {
+  const earlier = { ...approved, outdatedAt: START };
+
+  expect(
+    toSpaceRow({ ...waiting, follows: approved.id }, { page: PAGE, earlier, at: START })?.validUntil,
+  ).toBeUndefined();
 });
 
 it('doesn’t show edited text as Approved, or credit it to an approver who didn’t see it', () => {
