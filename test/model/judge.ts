@@ -421,7 +421,7 @@ function faultOfLabels(scenes: readonly Scene[], { hasLabel, hasRejectionLabel }
   return hasRejectionLabel !== hasRejection && 'Final: the actions of a rejection do not follow its being final';
 }
 
-function faultOfStates(scenes: readonly Scene[], { states }: Shown): Fault {
+function faultOfStates(scenes: readonly Scene[], { states, isFoundAsAccepted }: Shown): Fault {
   const surfaces = Object.keys(states);
   if (surfaces.length === 0) return undefined;
   // They say instead that Baton can't check the subject.
@@ -433,6 +433,13 @@ function faultOfStates(scenes: readonly Scene[], { states }: Shown): Fault {
         return { series, isDirect, isArchived: which.isBeside && memory.on.includes('retire') };
       }),
     );
+  const isByDefinition = scenes.some(
+    ({ setup, which, memory, series }) =>
+      !setup.isDirect && !(which.isBeside && memory.on.includes('retire')) && holderOf(series) !== undefined,
+  );
+  const isOnlyDirect = scenes.every(({ setup, series }) => setup.isDirect || holderOf(series) === undefined);
+  if (right && (isFoundAsAccepted ? isByDefinition : isOnlyDirect))
+    return 'One verdict: searches confuse a direct request with a definition’s approval';
   const wrong = surfaces.find((name) => states[name] !== (right ?? states[at(surfaces, 0)]));
   return wrong && `One verdict: ${wrong} ${states[wrong] ? 'says' : 'does not say'} that the subject is approved`;
 }

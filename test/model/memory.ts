@@ -350,6 +350,9 @@ const toldOf = (setup: Setup, memory: Memory, approval: Approval, id: number): T
     approval.outcome !== 'approved' ||
     (approval.minutesValid !== 0 && !approval.hasLostRule && doubtAbout(setup, memory, approval) === undefined),
   isDeleted: approval.shelved === 'delete',
+  hasValidity: approval.minutesValid !== undefined,
+  isAboutEdit:
+    approval.isEditRenewal || (setup.isPage && !approval.isValidityRenewal && Boolean(approval.editors?.length)),
   hasObjection: approval.steps.some(hasObjection),
   rejectedByPeopleAt: approval.rejection,
   consentSince: consentSince(setup, approval),

@@ -60,6 +60,18 @@ const deadline = (due: StepSetup['deadline']): Narrow => ({
   depth: 5,
 });
 
+/** The renewal begins days before the lapse, so its deadline comes first. One rejection doesn't end it. */
+const unansweredRenewal = (does: 'expire' | 'reject'): Narrow => ({
+  steps: [{ ...either, deadline: { after: 240, does } }],
+  onChange: 'ignore',
+  validDays: 4,
+  renewDaysBefore: 2,
+  opening: [{ do: 'start', by: 'rita' }, { do: 'approve', n: 0, step: 0, by: 'ben' }, { do: 'wait' }],
+  plays: ['approve', 'reject', 'cancel', 'restart', 'wait'],
+  depth: 4,
+  most: 3,
+});
+
 /** Silence beside rejections, under one quorum. */
 const overruled = (rule: Rule, more: Partial<Narrow> = {}, fail?: number): Narrow => ({
   steps: [{ ...silent, ...three, quorum: rule, fail }],
@@ -408,6 +420,8 @@ export const NARROW = {
     depth: 7,
     most: 2,
   },
+  'unanswered-renewal': unansweredRenewal('expire'),
+  'renewal-rejected-by-deadline': unansweredRenewal('reject'),
   renewal: {
     steps: [ben],
     onChange: 'ignore',

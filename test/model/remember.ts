@@ -53,6 +53,7 @@ import {
   isGone,
   isObjection,
   isOpenToOutsiders,
+  isRejected,
   type Memory,
   managerIn,
   reporterOf,
@@ -867,7 +868,13 @@ export const mayBeSilent = (setup: Setup, memory: Memory, approval: Approval, se
 
 function noteOutcome(setup: Setup, memory: Memory, { action, n, shown: { outcome, isByRule } }: Seen): void {
   const approval = at(memory.approvals, n);
-  const isByPeople = outcome === 'rejected' && hasRejection(approval);
+  // A deadline's rejection overrules nothing, even if too few people had rejected before it. A lost vote does.
+  const isByDeadline =
+    reachesClock(action) &&
+    approval.steps.every(
+      (step, index) => !stepSetupOf(setup, step).vote && !isRejected(definedIn(setup, approval, index), memory, step),
+    );
+  const isByPeople = outcome === 'rejected' && hasRejection(approval) && !isByDeadline;
   if (isByPeople) memory.rejections += 1;
   approval.outcome = outcome;
   approval.isByRule = isByRule;

@@ -12,6 +12,10 @@ export type Told<Id = string> = {
   /** Whether it is neither lapsed nor outdated. */
   readonly isCurrent: boolean;
   readonly isDeleted: boolean;
+  /** Whether it was approved for a limited time. */
+  readonly hasValidity?: boolean;
+  /** Whether it was requested because of an edit, rather than for a new term. */
+  readonly isAboutEdit?: boolean;
   /** Whether anyone's last decision was a rejection or a request for changes, even one that a new round cleared. */
   readonly hasObjection: boolean;
   /** Missing if a deadline rejected it. */
@@ -48,16 +52,32 @@ export const reasonsAgainst = <Id>(series: Series<Id>, approval: Told<Id>): stri
 /** A cancelled approval is skipped, unless someone objected in it. */
 const counts = <Id>({ end, hasObjection }: Told<Id>): boolean => end !== 'cancelled' || hasObjection;
 
-export const newerThan = <Id>(series: Series<Id>, approval: Told<Id>): Series<Id> =>
-  series.slice(series.indexOf(approval) + 1).filter(counts);
+const isUnanswered = <Id>({ end, hasObjection, rejectedByPeopleAt }: Told<Id>): boolean =>
+  !hasObjection && (end === 'expired' || (end === 'rejected' && rejectedByPeopleAt === undefined));
+
+/**
+ * A renewal changes the answer only when people approve it, or object. So `newer` begins after the renewals that ended
+ * unanswered, and a request that follows one of the `renewable` IDs is a renewal too.
+ */
+function after<Id>(series: Series<Id>, approval: Told<Id>): { newer: Series<Id>; renewable: readonly unknown[] } {
+  const later = series.slice(series.indexOf(approval) + 1).filter(counts);
+  const renewable: unknown[] = [approval.id];
+  for (const each of later) {
+    if (!approval.hasValidity || !renewable.includes(each.follows) || each.isAboutEdit || !isUnanswered(each)) break;
+    renewable.push(each.id);
+  }
+  return { newer: later.slice(renewable.length - 1), renewable };
+}
+
+export const newerThan = <Id>(series: Series<Id>, approval: Told<Id>): Series<Id> => after(series, approval).newer;
 
 /** Why the series' verdict must not hold by this approval. If there is no reason, it must. */
 export function reasonsAgainstVerdict<Id>(series: Series<Id>, approval: Told<Id>): string[] {
-  const newer = newerThan(series, approval);
+  const { newer, renewable } = after(series, approval);
   const isUnfinished = ({ end, isFinal, isCurrent }: Told<Id>) =>
     end === undefined || (end === 'approved' && !isFinal && isCurrent);
   const continuesIt = (each: Told<Id>) =>
-    each.follows === approval.id && isUnfinished(each) && !isOverruled(series, each);
+    renewable.includes(each.follows) && isUnfinished(each) && !isOverruled(series, each);
   const isCancelled = newer.at(-1)?.end === 'cancelled';
   return [
     ...reasonsAgainst(series, approval),
@@ -82,9 +102,13 @@ export type SubjectSeries<Id> = {
 export function saysApproved<Id>(allSeries: readonly SubjectSeries<Id>[]): boolean | undefined {
   const holds = ({ series }: SubjectSeries<Id>) => holderOf(series) !== undefined;
   const isOpen = ({ series }: SubjectSeries<Id>) => series.some((each) => !each.end && !isOverruled(series, each));
-  if (allSeries.some(isOpen) || !allSeries.some(holds)) return false;
-  const counting = allSeries.filter(({ series, isArchived }) => !isArchived && series.some(counts));
-  if (counting.some((each) => !each.isDirect && !holds(each))) return false;
+  const isWaiting = (each: SubjectSeries<Id>) => isOpen(each) && !holds(each);
+  if (!allSeries.some(holds)) return false;
+  const counting = allSeries.filter((each) => each.series.some(counts) && (!each.isArchived || isWaiting(each)));
+  // A direct request shows only where no definition was used.
+  const byDefinition = counting.filter(({ isDirect }) => !isDirect);
+  if (byDefinition.length > 0) return byDefinition.every(holds);
+  if (counting.some(isWaiting)) return false;
   return (counting.length > 0 && counting.every(holds)) || undefined;
 }
 

@@ -142,6 +142,8 @@ export type Shown = {
   readonly verdicts: readonly ShownVerdict[];
   /** Whether each surface that shows one state for the whole subject says "approved". */
   readonly states: Readonly<Record<string, boolean>>;
+  /** Whether searches find the subject as `accepted` instead. */
+  readonly isFoundAsAccepted?: boolean;
   /** Only in a search that follows editors. */
   readonly page?: ShownPage;
   readonly hasLabel: boolean;

@@ -36,6 +36,7 @@ function showStep(core: Core, approval: Approval, step: Step, index: number): Om
 }
 
 /** A vote that holds reads "Vote closed". "Approved, final at 11:10 AM" says that it doesn't hold yet. */
+const hasPassed = (state?: string): boolean => state === 'approved' || state === 'accepted';
 const saysApproved = (words = ''): boolean => /^(Approved|Vote closed)(?!, (not )?final)/.test(words);
 
 type Subject = {
@@ -71,8 +72,8 @@ export function showSubject(
     return {
       ...lozenge,
       'the byline': saysApproved(core.toByline(all, at, archived).title),
-      JQL: property?.state === 'approved',
-      CQL: core.toSearchProperty(all, archived).state === 'approved',
+      JQL: hasPassed(property?.state),
+      CQL: hasPassed(core.toSearchProperty(all, archived).state),
     };
   }
 
@@ -82,6 +83,7 @@ export function showSubject(
     holds: all.map((each) => each.status === 'approved' && core.scriptVerdictOf(each, all, at).holds),
     verdicts: sites.map(showVerdict),
     states: hasApproved ? showStates() : {},
+    isFoundAsAccepted: property?.state === 'accepted',
     hasLabel: wanted === undefined ? hasLabel : wanted === 'added',
     hasRejectionLabel: setup.labelsRejection && all.some(addsRejectionLabel),
   };

@@ -89,6 +89,8 @@ function toTold(observed: Observed, moment: Moment, doubt: Doubt): Told | undefi
     end: state === 'pending' ? undefined : state,
     isFinal,
     isDeleted,
+    hasValidity: poll.validUntil !== undefined,
+    isAboutEdit: doubt === 'worst' && isEditedPage(observed, moment),
     isCurrent: moment.at < validUntil && isUpToDate(observed, poll, moment, doubt),
     hasObjection:
       observed.applied.some((decision) => isStandingObjection(observed, decision, doubt)) ||
@@ -97,6 +99,10 @@ function toTold(observed: Observed, moment: Moment, doubt: Doubt): Told | undefi
     consentSince: Math.min(...consents),
   };
 }
+
+/** Any request that a person makes on such a page may be about its edit. */
+const isEditedPage = ({ day, plan: { place } }: Observed, { at }: Moment): boolean =>
+  place.kind === 'page' && day.world.text.get(place.id)?.at(at) !== undefined;
 
 function isUpToDate(observed: Observed, poll: Poll, { at, trustsRecord }: Moment, doubt: Doubt): boolean {
   const close = approvalsOf(observed).at(-1);
