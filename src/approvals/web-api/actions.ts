@@ -92,7 +92,10 @@ export function createActions({ operations, read, isAdmin, correlation }: Deps) 
     const input = approvalId === undefined ? { subject: subjectOf(fields) } : { approval: approvalId };
     const found = await operations.readFrom(input, caller);
     if (!found.ok) return errors(found.error.message);
-    const matching = found.value.filter((approval) => definition === undefined || hasDefinition(approval, definition));
+    const matching =
+      definition === undefined
+        ? preferDefinitions(found.value)
+        : found.value.filter((approval) => hasDefinition(approval, definition));
     const chosen = matching.find(({ state }) => state === 'pending') ?? matching[0];
     return chosen === undefined ? errors('There is no such approval here.') : toOutput(chosen);
   }
@@ -103,8 +106,14 @@ export function createActions({ operations, read, isAdmin, correlation }: Deps) 
 const NEEDS_PEOPLE = 'This definition asks people chosen by the requester, so a rule can’t start it. Use another one.';
 
 /** A direct request matches only by ID, so that it can't pass for a definition that has the same name. */
-const hasDefinition = ({ definition: { id, name } }: ApprovalAnswer, wanted: string) =>
-  id === wanted || (!isDirect({ id: toDefinitionId(id) }) && isSameName(name, wanted));
+const hasDefinition = (approval: ApprovalAnswer, wanted: string) =>
+  approval.definition.id === wanted || (isByDefinition(approval) && isSameName(approval.definition.name, wanted));
+
+const isByDefinition = ({ definition }: ApprovalAnswer): boolean => !isDirect({ id: toDefinitionId(definition.id) });
+
+/** A requester picks the approvers of a direct request, so it answers for a subject only if no definition was used. */
+const preferDefinitions = (approvals: readonly ApprovalAnswer[]): readonly ApprovalAnswer[] =>
+  approvals.some(isByDefinition) ? approvals.filter(isByDefinition) : approvals;
 
 const subjectOf = ({ workItemKey, pageId }: Inputs) =>
   pageId === undefined ? { kind: 'work-item', key: workItemKey } : { kind: 'page', id: pageId };

@@ -3,6 +3,7 @@ import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
 import type { ApprovalAction, ApprovalList, ApprovalView, SpaceRows } from '../../../src/app/contract';
 import type { DecisionKind } from '../../../src/approvals/core/model';
 import { openApi } from '../../support/api-client';
+import { fillStore } from '../../support/fill-store';
 import { openMacro } from '../../support/sign-offs';
 import { wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, type PersonName, RETURN_POLICY, SHOP_1, step, TEAM } from '../../support/story';
@@ -241,6 +242,127 @@ it('restores an approval everywhere if a request with no objections is canceled'
 
   expect(await shown()).toBe(EVERYWHERE);
   expect((await view(first))?.setAside).toBeUndefined();
+});
+
+it('doesn’t let a direct request pass for a definition’s approval in a rule or a search', async () => {
+  const { story, start, decide, shown } = await openSeries();
+  const read = async (more: object = {}) => {
+    const inputs = { workItemKey: 'SHOP-1', ...more };
+    return (await story.sandbox.automate({ action: 'read-approval', inputs, accountId: ada.accountId })).output;
+  };
+  await decide(await start(), 'ben', 'reject');
+  const direct = {
+    definitionId: 'def-direct',
+    chosen: [{ step: 0, people: [dev.accountId] }],
+    requestId: 'ask-a-friend',
+  };
+
+  await decide(accepted(await story.at<ApprovalView>(SHOP_1, 'approvals/start', 'ada', direct)).id, 'dev');
+  await story.settle(20);
+
+  expect(await read()).toMatchObject({ definition: 'Finance', holds: false });
+  expect(await read({ definition: 'def-direct' })).toMatchObject({ holds: true });
+  expect(await shown()).toBe('Rejected list');
+  expect(await story.search('batonStates = accepted', ada.accountId)).toEqual([SHOP_1.id]);
+});
+
+describe('a renewal that ends unanswered', () => {
+  const DAY_MS = 86_400_000;
+
+  /** Valid for ten days. The renewal starts on the sixth, and expires after a day. */
+  async function openRenewal() {
+    const deadline = { dueInMinutes: 1_440, onExpiry: 'expire' };
+    const series = await openSeries([step(['ben'], { deadline })], { validity: { days: 10, renewDaysBefore: 5 } });
+    await series.decide(await series.start(), 'ben');
+    async function pass(days: number): Promise<void> {
+      series.story.sandbox.clock.advance(days * DAY_MS);
+      await series.story.settle(20);
+    }
+    await pass(5);
+    const field = () => series.story.sandbox.jira.workItem('SHOP-1')?.appFields['Baton approval'];
+    return { ...series, pass, field };
+  }
+
+  it('leaves the approval in force until its own date, also while it is requested again', async () => {
+    const { story, shown, pass, act, finish, field } = await openRenewal();
+    const RENEWING = /^Approved.* batonState batonStates batonApproved label list$/;
+    expect([await shown(), field()]).toEqual([expect.stringMatching(RENEWING), 'Approved']);
+
+    await pass(1);
+    const [renewal] = (await story.look(SHOP_1, 'ada')).approvals;
+    expect([renewal?.state, await shown()]).toEqual(['expired', EVERYWHERE]);
+
+    await pass(3.5);
+    await act(renewal?.id ?? '', 'restart');
+    expect(await shown()).toMatch(RENEWING);
+
+    await pass(0.5);
+    expect(story.property()).toMatchObject({ state: 'lapsed', states: ['pending', 'lapsed'], approved: [] });
+    expect([await shown(), field(), await finish()]).toEqual([
+      expect.stringMatching(/no longer valid(, renewal open)?$/i),
+      'No longer valid',
+      expect.stringContaining('is no longer valid'),
+    ]);
+  });
+
+  it('gets back the marks that an earlier version took away, without a message', async () => {
+    const { story, shown, pass, field } = await openRenewal();
+    const { sandbox } = story;
+    await pass(1);
+    const put = (path: string, body: object) =>
+      sandbox.jira.fetch(
+        new Request(`${sandbox.world.site.url}/rest/api/3/issue/SHOP-1${path}`, {
+          method: 'PUT',
+          headers: { 'content-type': 'application/json' },
+          body: JSON.stringify(body),
+        }),
+        { type: 'app', scopes: ['write:jira-work'] },
+      );
+    await put('/properties/baton-approval', { state: 'expired' });
+    await put('', { update: { labels: [{ remove: 'paid' }] } });
+    const renewalId = (await story.look(SHOP_1, 'ada')).approvals[0]?.id;
+    const loadEntries = () => story.stored('subject').filter(({ key }) => key === `work-item:${SHOP_1.id}`);
+    const approvals = story.stored('approval').map(({ key, value }) => {
+      const data = Object(value.data);
+      const isRenewal = key === renewalId;
+      const listing = isRenewal ? undefined : { replacedBy: renewalId, setAside: 'replaced' };
+      const old = {
+        stage: isRenewal ? 'expired' : 'replaced',
+        data: { ...data, approval: { ...data.approval, listing } },
+      };
+      return { entityName: 'approval', key, value: { ...value, ...old } };
+    });
+    const entries = loadEntries().map(({ key, value }) => {
+      const labels = [{ name: 'paid', state: 'removed', at: sandbox.clock.now() }];
+      const data = { ...Object(value.data), labels, stateField: { value: 'Approval expired' } };
+      return { entityName: 'subject', key, value: { ...value, data } };
+    });
+    const done = {
+      'lists-by-space-id': 0,
+      'page-state': 0,
+      'overdue-stages': 0,
+      verdicts: 0,
+      'cancelled-objections': 0,
+    };
+    const progress = { version: 9, data: { v: 1, done, nextAt: 0 } };
+    await fillStore(sandbox, [
+      ...approvals,
+      ...entries,
+      { entityName: 'lease', key: 'approval-backfill', value: progress },
+    ]);
+    const countMessages = () =>
+      (['ada', 'ben'] as const).flatMap(story.messages).length +
+      sandbox.mail.all().length +
+      Number(sandbox.jira.workItem('SHOP-1')?.comments.length);
+    const before = countMessages();
+    expect(await shown()).toBe('Approved');
+
+    await story.hours(25);
+
+    expect([await shown(), field(), countMessages()]).toEqual([EVERYWHERE, 'Approved', before]);
+    expect(loadEntries()).toMatchObject([{ value: { data: { stateField: { value: 'Approved' } } } }]);
+    expect(accepted(await story.admin('approvals/corrected'))).toEqual({ subjects: 1, isRunning: false });
+  });
 });
 
 it('tells scripts, rules and webhooks that an approval holds only while it is final and valid', async () => {

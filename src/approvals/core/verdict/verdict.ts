@@ -346,7 +346,7 @@ export function overallVerdictOf(
 
 /**
  * The verdicts that make up a subject's state, newest first: those of its definitions, or else its direct requests.
- * Abandoned series count only if no other exists, and so do those of `archived` definitions, unless they are pending.
+ * Abandoned series count only if no other exists. So do those of `archived` definitions, unless they wait for people.
  */
 export function shownVerdictsOf(
   onSubject: readonly Approval[],
@@ -355,9 +355,9 @@ export function shownVerdictsOf(
 ): readonly DecidingApproval[] {
   const all = decidingApprovalsPerSeries(onSubject, at);
   const notAbandoned = all.filter(({ approval }) => !isSeriesAbandoned(seriesOf(onSubject, approval)));
-  const active = notAbandoned.filter(
-    ({ approval, state }) => state === 'pending' || !archived.includes(approval.definition.id),
-  );
+  const isWaiting = ({ approval, state }: DecidingApproval) =>
+    state !== 'approved' && openAmong(seriesOf(onSubject, approval)).length > 0;
+  const active = notAbandoned.filter((each) => !archived.includes(each.approval.definition.id) || isWaiting(each));
   const byDefinition = active.filter(({ approval }) => !isDirect(approval.definition));
   return [byDefinition, active, notAbandoned].find((candidates) => candidates.length > 0) ?? all;
 }

@@ -6,6 +6,7 @@ import { isCancelledAfterObjection } from '../../core/verdict/verdict';
 import type { PageProperties } from '../../notify/subject/page-properties';
 import type { Marks } from '../../store/marks';
 import type { Pass } from './backfill';
+import { mayHaveGivenState } from './repair-verdicts';
 import { lacksSpaceIds } from './space-ids';
 import { lacksValueIds } from './value-ids';
 
@@ -14,6 +15,7 @@ type Deps = {
   marks: Pick<Marks, 'update'>;
   pageProperties: Pick<PageProperties, 'addSearchProperty'>;
   repairVerdicts: Pass['visit'];
+  repairShownState: Pass['visit'];
   /** Returns whether any IDs were added. */
   addSpaceIds: (approval: Approval) => Promise<boolean>;
   addValueIds: (approval: Approval) => Promise<boolean>;
@@ -27,8 +29,9 @@ type Deps = {
 export const LISTS_PASS = 'lists-by-space-id';
 const VERDICT_PASS = 'verdicts';
 const OBJECTION_PASS = 'cancelled-objections';
+const SHOWN_STATE_PASS = 'shown-states';
 /** The passes that can change which state a subject shows. */
-export const VERDICT_PASSES = [VERDICT_PASS, OBJECTION_PASS];
+export const VERDICT_PASSES = [VERDICT_PASS, OBJECTION_PASS, SHOWN_STATE_PASS];
 const OVERDUE_PASS = 'overdue-stages';
 /** At most about 400 REST points an hour, because all sites upgrade at once and share one quota. */
 const WITH_REST_POINTS = { isBulk: true, pace: { visits: 25, pauseSeconds: 450 } } as const;
@@ -38,6 +41,7 @@ export const passesOf = ({
   marks,
   pageProperties,
   repairVerdicts,
+  repairShownState,
   addSpaceIds,
   addValueIds,
   reindex,
@@ -113,6 +117,13 @@ export const passesOf = ({
     pace: { visits: 100, pauseSeconds: 20 },
     concerns: ({ steps }) => steps.map(silenceClockOf).some((clock) => clock && clock.lastCall === undefined),
     visit: addLastCalls,
+  },
+  {
+    // Shows an approval through its renewal, and keeps a direct request from passing for a definition's approval.
+    name: SHOWN_STATE_PASS,
+    ...WITH_REST_POINTS,
+    concerns: (approval) => !approval.subjectDeleted && mayHaveGivenState(approval),
+    visit: repairShownState,
   },
   {
     // Lets the conditions and actions of running approvals survive the rename of an option or a component.

@@ -160,6 +160,15 @@ export async function removeUnfoundedLabels(
   return written.includes(true);
 }
 
+/** Puts back those of the approval's labels that Baton has removed, if its verdict holds. Returns whether there were any. */
+export async function restoreLabels(deps: LabelDeps, approval: Approval): Promise<boolean> {
+  const withLeasedLabel = createLabelLease(deps);
+  const written = await inParallel(1, [...labelsOf(approval).keys()], (name) =>
+    withLeasedLabel(approval, name, async (label) => (label.wanted === 'added' ? syncLabel(label) : label.recorded)),
+  );
+  return written.includes(true);
+}
+
 /** `seenByViewer` takes the place of the stored approvals, if Baton acts in a person's name. */
 function createLabelLease(deps: LabelDeps, seenByViewer?: readonly Approval[]) {
   const { store, clock, subjects, fetchOwnAccount } = deps;

@@ -63,6 +63,12 @@ export async function correctCopiedField(deps: StateFieldDeps, copy: SubjectKey)
   await syncField(deps, { subject: copy, writer: COPY }, await loadWantedField(deps, copy));
 }
 
+/** Corrects a value that an earlier version wrote. A field that Baton has never written stays empty. */
+export async function correctWrittenField(deps: StateFieldDeps, { id, subject }: Approval): Promise<void> {
+  const wanted = await loadWantedField(deps, subject);
+  if (wanted.entry.stateField !== undefined) await syncField(deps, { subject, writer: id }, wanted);
+}
+
 /** `expected` approvals are read in one call with the entry, because a bulk change has few calls to spare. */
 export async function loadWantedField(
   deps: Pick<StateFieldDeps, 'store' | 'wait' | 'definitions'>,

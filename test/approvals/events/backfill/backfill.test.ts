@@ -10,7 +10,7 @@ import { fakeLog } from '../../../support/fake-ports';
 import { APPROVED, givenLists, idOf, numbered } from '../../overview/search/given-lists';
 
 const notRun = () => Promise.reject(new Error('only the pass for lists runs'));
-const others = { pageProperties: { addSearchProperty: notRun }, repairVerdicts: notRun };
+const others = { pageProperties: { addSearchProperty: notRun }, repairVerdicts: notRun, repairShownState: notRun };
 
 async function given(approvals: number) {
   const lists = givenLists();
