@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { minutesPerDay } from '../../src/base/shared/steps/working-day';
 import {
   formatMinutes,
-  minutesPerDay,
   newCalendar,
   toDuration,
   toMinutes,

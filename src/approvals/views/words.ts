@@ -1,6 +1,8 @@
 import type { Instant } from '../../base/shared/brand';
-import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
+import { MINUTE_MS } from '../../base/shared/durations';
 import { formatDuration, plural } from '../../base/shared/format';
+import { minutesPerDay, WHOLE_DAY_MINUTES } from '../../base/shared/steps/working-day';
+import type { Calendar } from '../../base/time/calendar';
 import { NEVER } from '../../base/time/instant';
 import type { Effect, Subject } from '../../site/subjects/core/model';
 import type {
@@ -190,9 +192,14 @@ export function toAwayView(until: Instant | undefined): AwayView | undefined {
 }
 
 /** A sentence to append, or nothing if the step has no deadline. */
-export function dueText({ deadline }: StepDefinition): string {
+export function dueText({ deadline }: Pick<StepDefinition, 'deadline'>, calendar: Calendar | undefined): string {
   if (deadline === undefined) return '';
-  const ms = deadline.dueInMinutes * MINUTE_MS;
-  const isInDays = deadline.inWorkingDays === true && ms % DAY_MS === 0;
-  return ` Due in ${isInDays ? plural(ms / DAY_MS, '# working day', '# working days') : formatDuration(ms)}.`;
+  const { dueInMinutes, inWorkingDays } = deadline;
+  const dayMinutes = inWorkingDays ? WHOLE_DAY_MINUTES : minutesPerDay(calendar);
+  const countsWorkingHours = dayMinutes < WHOLE_DAY_MINUTES;
+  if ((inWorkingDays || countsWorkingHours) && dueInMinutes % dayMinutes === 0)
+    return ` Due in ${plural(dueInMinutes / dayMinutes, '# working day', '# working days')}.`;
+  const ms = dueInMinutes * MINUTE_MS;
+  if (countsWorkingHours) return ` Due in ${formatDuration(ms, { units: ['hour', 'minute'] })} of working time.`;
+  return ` Due in ${formatDuration(ms)}.`;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ApproverSource, Quorum, Scope } from '../../../src/approvals/core/definition';
 import { definedAsksText } from '../../../src/approvals/views/defined-asks';
-import { asksText, effectText, quorumText, refusedText, scopeText } from '../../../src/approvals/views/words';
+import { asksText, dueText, effectText, quorumText, refusedText, scopeText } from '../../../src/approvals/views/words';
 import { ANY, BEN, CLEO } from '../../support/builders';
 
 it.each([
@@ -98,4 +98,16 @@ describe('a refusal', () => {
   ] as const)('is worded for the kind of subject: %s', (kind, text) => {
     expect(refusedText('not-found', kind)).toBe(text);
   });
+});
+
+const OFFICE = { timeZone: 'UTC', hours: [{ day: 1, from: '09:00', to: '17:00' }], holidays: [] };
+
+it.each([
+  ['2 working days', { dueInMinutes: 960 }, OFFICE],
+  ['60 hours of working time', { dueInMinutes: 3_600 }, OFFICE],
+  ['2 working days', { dueInMinutes: 2_880, inWorkingDays: true }, OFFICE],
+  ['16 hours', { dueInMinutes: 960 }, undefined],
+] as const)('says that a step is due in %s', (text, length, calendar) => {
+  const deadline = { ...length, remindBeforeMinutes: [], escalate: [], onExpiry: 'wait' } as const;
+  expect(dueText({ deadline }, calendar)).toBe(` Due in ${text}.`);
 });

@@ -7,7 +7,7 @@ import { err, ok, type Result } from '../../../base/shared/result';
 import type { ConfluenceSpace } from '../../../clients/atlassian/confluence/lists';
 import { call } from '../../../features/call';
 import type { Viewer } from '../../../site/subjects/viewer';
-import type { StepDefinition } from '../../core/definition';
+import type { Definition } from '../../core/definition';
 import { DIRECT, DIRECT_NAME } from '../../core/direct';
 import { LISTS_PASS } from '../../events/backfill/passes';
 import type { ApprovalServices } from '../../services';
@@ -50,13 +50,13 @@ const FAIL_IF_DENIED = {
 
 const locationOf = ({ id, key }: ConfluenceSpace) => ({ kind: 'page', container: key, containerId: id }) as const;
 
-function firstStepOf(steps: readonly StepDefinition[]): FirstStepView | undefined {
+function firstStepOf({ steps, terms }: Definition): FirstStepView | undefined {
   const [first] = steps;
   if (first === undefined || steps.some((step) => step.asks.type === 'chosen')) return undefined;
   const asks = definedAsksText(first.asks);
   return {
     asks,
-    description: `Asks ${asks}${steps.length > 1 ? ' in the first step' : ''}.${dueText(first)}`,
+    description: `Asks ${asks}${steps.length > 1 ? ' in the first step' : ''}.${dueText(first, terms.calendar)}`,
     people: first.asks.type === 'user' ? first.asks.people : [],
   };
 }
@@ -81,7 +81,11 @@ export function createSpaceCalls(services: ApprovalServices) {
 
   async function buildSummary(space: ConfluenceSpace, counting: ReturnType<typeof countRows>): Promise<SpaceOverview> {
     const [counts, offer] = await Promise.all([counting, definitions.listOffered(locationOf(space))]);
-    const offered = offer.definitions.map(({ id, name, steps }) => ({ id, name, firstStep: firstStepOf(steps) }));
+    const offered = offer.definitions.map((definition) => ({
+      id: definition.id,
+      name: definition.name,
+      firstStep: firstStepOf(definition),
+    }));
     return {
       space,
       counts,

@@ -107,7 +107,7 @@ async function describePlan(
     const previews = indexes.flatMap((index) => steps[index] ?? []);
     const asked = previews.filter((each) => each.step.status !== 'left-out').map((each) => askedText(each, nameOf));
     const lines = [
-      ...(isChosen ? [`${youChoose}${dueText(step)}`] : asked),
+      ...(isChosen ? [`${youChoose}${dueText(step, definition.terms.calendar)}`] : asked),
       ...indexes.map((index) => absences.get(index)),
       withNames(previews[0]?.condition ?? '', nameOf),
     ];

@@ -1,3 +1,4 @@
+import { HOUR_MINUTES, isNightShift } from '../../../../src/base/shared/steps/working-day';
 import type { Calendar } from '../../../../src/base/time/calendar';
 import { formTexts } from '../texts/form';
 
@@ -11,10 +12,6 @@ export const newCalendar = (timeZone: string): Calendar => ({
   hours: WEEKDAYS.map(({ day }) => ({ day, from: '09:00', to: '17:00' })),
   holidays: [],
 });
-
-/** False while a time is only partly typed. */
-export const isNightShift = ({ from, to }: Calendar['hours'][number]): boolean =>
-  to < from && [from, to].every((time) => /^\d\d:\d\d$/.test(time));
 
 /** Adds a working period to a day, starting where the day's last period ends, unless that is on the next day. */
 export function withPeriod(calendar: Calendar, day: number): Calendar {
@@ -38,25 +35,6 @@ export type Unit = 'minutes' | 'hours' | 'days';
 /** `workingDays` is another name for `days`, used where weekends and holidays don't count. */
 export type NamedUnit = Unit | 'workingDays';
 export type Duration = { amount: number; unit: Unit };
-
-const HOUR_MINUTES = 60;
-export const WHOLE_DAY_MINUTES = 24 * HOUR_MINUTES;
-
-/** Returns the length of the longest working day, or 24 hours if there is no calendar. */
-export function minutesPerDay(calendar: Calendar | undefined): number {
-  const sums = new Map<number, number>();
-  for (const period of calendar?.hours ?? []) {
-    const { day, from, to } = period;
-    const end = minutesSinceMidnight(to) + (isNightShift(period) ? WHOLE_DAY_MINUTES : 0);
-    sums.set(day, (sums.get(day) ?? 0) + Math.max(0, end - minutesSinceMidnight(from)));
-  }
-  return Math.max(0, ...sums.values()) || WHOLE_DAY_MINUTES;
-}
-
-function minutesSinceMidnight(time: string): number {
-  const [hours = 0, minutes = 0] = time.split(':').map(Number);
-  return hours * HOUR_MINUTES + minutes || 0;
-}
 
 const minutesPerUnit = (unit: Unit, dayMinutes: number): number =>
   ({ minutes: 1, hours: HOUR_MINUTES, days: dayMinutes })[unit];

@@ -1,13 +1,14 @@
 import Button from '@atlaskit/button/new';
 import Textfield from '@atlaskit/textfield';
 import { type ReactElement, useState } from 'react';
+import { isNightShift } from '../../../../src/base/shared/steps/working-day';
 import type { Calendar } from '../../../../src/base/time/calendar';
 import { formTexts } from '../texts/form';
 import { DateField } from '../ui/date-field';
 import { formatIsoDate } from '../ui/dates';
 import { TimeZoneField } from '../ui/field';
 import { PlainButton } from '../ui/plain-button';
-import { DAYS, isNightShift, withMondayHours, withPeriod } from './calendar-hours';
+import { DAYS, withMondayHours, withPeriod } from './calendar-hours';
 import { bind, ItemButton, PartProblem } from './fields';
 import styles from './form.module.css';
 import { type FormPart, items, member } from './part';

@@ -1,6 +1,7 @@
 import type { DryRunView, SubjectView } from '../../../../../src/app/contract';
+import { WHOLE_DAY_MINUTES } from '../../../../../src/base/shared/steps/working-day';
 import { awayText } from '../../approval/steps';
-import { formatMinutes, WHOLE_DAY_MINUTES } from '../../form/calendar-hours';
+import { formatMinutes } from '../../form/calendar-hours';
 import { requestTexts as texts } from '../../texts/request';
 import { formatInstant } from '../../ui/dates';
 

@@ -1,5 +1,6 @@
 import { DUE_DAY_REMINDER_MINUTES, isDueDayReminder } from '../../../../../src/base/shared/steps/due-day-reminder';
-import { localZone, type NamedUnit, toMinutes, WHOLE_DAY_MINUTES } from '../../form/calendar-hours';
+import { WHOLE_DAY_MINUTES } from '../../../../../src/base/shared/steps/working-day';
+import { localZone, type NamedUnit, toMinutes } from '../../form/calendar-hours';
 import type { DeadlineForm, Form } from './form';
 
 /** Whether Baton has to know the working days for this deadline. */

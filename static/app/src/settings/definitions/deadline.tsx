@@ -1,11 +1,6 @@
 import type { ReactElement } from 'react';
-import {
-  describeZone,
-  formatMinutes,
-  minutesPerDay,
-  type NamedUnit,
-  WHOLE_DAY_MINUTES,
-} from '../../form/calendar-hours';
+import { minutesPerDay, WHOLE_DAY_MINUTES } from '../../../../../src/base/shared/steps/working-day';
+import { describeZone, formatMinutes, type NamedUnit } from '../../form/calendar-hours';
 import { DurationField } from '../../form/duration-field';
 import { OptionField, PersonField } from '../../form/fields';
 import { optionsOf } from '../../form/lists';

@@ -1,0 +1,24 @@
+type Period = { readonly day: number; readonly from: string; readonly to: string };
+
+export const HOUR_MINUTES = 60;
+export const WHOLE_DAY_MINUTES = 24 * HOUR_MINUTES;
+
+/** Returns the length of the longest working day, or 24 hours if there is no calendar. */
+export function minutesPerDay(calendar: { readonly hours: readonly Period[] } | undefined): number {
+  const sums = new Map<number, number>();
+  for (const period of calendar?.hours ?? []) {
+    const { day, from, to } = period;
+    const end = minutesSinceMidnight(to) + (isNightShift(period) ? WHOLE_DAY_MINUTES : 0);
+    sums.set(day, (sums.get(day) ?? 0) + Math.max(0, end - minutesSinceMidnight(from)));
+  }
+  return Math.max(0, ...sums.values()) || WHOLE_DAY_MINUTES;
+}
+
+function minutesSinceMidnight(time: string): number {
+  const [hours = 0, minutes = 0] = time.split(':').map(Number);
+  return hours * HOUR_MINUTES + minutes || 0;
+}
+
+/** False while a time is only partly typed. */
+export const isNightShift = ({ from, to }: Period): boolean =>
+  to < from && [from, to].every((time) => /^\d\d:\d\d$/.test(time));
