@@ -187,12 +187,18 @@ export function toTask(waiting: ViewForSlack<WaitingApproval>, account: AccountI
 function instructionsOf(waiting: View<WaitingApproval>): readonly Sentence[] {
   const { type, access, approval } = waiting;
   // Baton can't tell who may open a subject that is hidden from it.
-  if (access === 'no' && approval.unreadable === undefined) return [...turnLines(waiting), () => ASK_FOR_ACCESS];
+  if (access === 'no' && approval.unreadable === undefined) return [...turnLines(waiting), askForAccess(waiting)];
   if (type !== 'decide' || access !== 'unknown') return turnLines(waiting);
   return [() => (waiting.isHidden ? unknownAccessText(approval.subject) : unknownAccessOrOutageText(approval.subject))];
 }
 
-const ASK_FOR_ACCESS = 'Ask an admin for access, or to choose someone else.';
+/** An approver is sent to the requester, as in their message. Anyone else may be the requester themselves. */
+const askForAccess =
+  ({ type, approval }: View<WaitingApproval>): Sentence =>
+  (nameOf) =>
+    type === 'decide'
+      ? `Ask ${nameOf(approval.requester)} for access, or an admin to choose someone else.`
+      : 'Ask an admin for access, or to choose someone else.';
 
 function blockIdOfTask(waiting: WaitingApproval): string | undefined {
   if (waiting.type === 'decide') return blockIdOf(waiting.token, seenInRequest(waiting.approval));

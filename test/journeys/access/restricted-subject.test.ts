@@ -30,6 +30,8 @@ it('lets people with access approve a restricted policy page, and shows it to no
   expect(wordsOf(story.message('ben'))).toContain(TITLE);
   expect(JSON.stringify(story.message('cleo'))).not.toContain(TITLE);
   expect(buttonsOf(story.message('cleo')).map(({ action_id }) => action_id)).toEqual(['check-access']);
+  for (const shown of [story.message('cleo'), await story.openHome('cleo')])
+    expect(wordsOf(shown)).toContain(`Ask <@${ada.slack}> for access`);
 
   const all = [ada, ben, cleo].map(({ accountId }) => accountId);
   confluence.restrict(place.id, { users: [...all, BATON] }, ada.accountId);

@@ -22,7 +22,7 @@ export type Item = {
 
 /** People go by an item's sentence, so one that names no action gets none. The first match counts. */
 const SENTENCES = [
-  ['ask for access', /Ask an admin for access/],
+  ['ask for access', /for access, or (an admin )?to choose someone else/],
   ['replace the requester', /under People/],
   ['cancel', /cancel it/i],
   ['vouch', /If you agree with/],
@@ -73,7 +73,7 @@ function toWorkItem(site: Site, reader: Person, entry: InboxEntry): Item {
     list: 'My work',
     reader,
     place,
-    // The page adds "Ask an admin for access" to a hidden row.
+    // The page adds whom to ask for access to a hidden row.
     task: entry.isHidden ? 'ask for access' : taskOfRow(task),
     text: `${subject.title} ${definitionName} ${task.type === 'follow-up' ? task.text : ''}`,
     open: () => openApproval(site, reader, place, approvalId),

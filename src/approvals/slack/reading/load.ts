@@ -174,7 +174,9 @@ async function composeRequest(
   if (row.recipient === undefined) return undefined;
   const { wording } = await createTemplateStore(deps).load();
   const message = requestMessage({ approval, row }, step, row.recipient);
-  return compose(customTextFor(message, wording) ? message : withQuestionAsFacts(message), { row, wording }, 'slack');
+  return compose(customTextFor(message, wording) ? message : withQuestionAsFacts(message), { row, wording }, 'slack', {
+    isCompact: true,
+  });
 }
 
 const MOVES: Readonly<Record<string, (from: Bookmark) => DialogPosition>> = {
