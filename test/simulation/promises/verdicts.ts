@@ -155,13 +155,17 @@ function apiPromises(series: Asked): string[] {
 
 const isOpen = ({ best }: Judged): boolean => best.some(({ end }) => end === undefined);
 
-/** A list shows an approval as approved only if the verdict holds by it. A renewal takes over its row at once. */
+/** A list shows an approval as approved if the verdict holds by it. On a space's page, its open renewal has that row. */
 const rowPromises = (list: string, rows: readonly ListRow[], series: Asked): string[] =>
   rows.flatMap(({ approvalId, state }) => {
     if (!series.answers.has(approvalId) || isLapsing(series)) return [];
     const isApproved = state === 'approved' || state === 'edited';
-    const isHolder = series.verdict?.holds === true && series.verdict.by === approvalId;
-    const isWrong = isApproved ? !isHolder : isHolder && !isOpen(series) && !series.plan.direct;
+    const { holds = false, by } = series.verdict ?? {};
+    const isOpenRenewal = series.best.some(
+      ({ id, end, follows }) => id === approvalId && end === undefined && follows !== undefined,
+    );
+    const isHolder = holds && by === approvalId;
+    const isWrong = isApproved ? !isHolder && !(holds && isOpenRenewal) : isHolder && !series.plan.direct;
     return isWrong
       ? [`${list} shows ${series.plan.name} as ${state}, and its verdict is ${series.verdict?.state}`]
       : [];
@@ -208,13 +212,13 @@ const hasPropertyAwaitingRetry = ({ stage }: Day, allSeries: readonly Asked[]): 
 function propertyPromises(day: Day, place: Place, allSeries: readonly Asked[]): string[] {
   const { approval, state, title, approved = [], searched } = propertiesOf(day, place);
   const shown = allSeries.find(({ best }) => best.some(({ id }) => id === approval));
-  const { state: due = state } = shown?.verdict ?? {};
-  const states = allSeries.some(isOpen) ? ['pending', 'outdated'] : [due === 'provisional' ? 'pending' : due];
+  const isWaiting = allSeries.some(({ plan, verdict }) => !plan.direct && verdict?.state === 'pending');
+  const states = searchStatesOf(isWaiting ? 'pending' : (shown?.verdict?.state ?? state), shown?.plan);
   return [
     ...allSeries.flatMap((series) =>
       series.plan.direct ? [] : compare('the list of the property', series, approved.includes(series.plan.name)),
     ),
-    ...overallPromises('the property', state === 'approved', allSeries),
+    ...overallPromises('the property', state === 'approved' || state === 'accepted', allSeries),
     ...(place.kind === 'page' ? overallPromises('the byline', saysThatItHolds(title), allSeries) : []),
     ...brokenOf({
       'the property names no approval of its subject': shown === undefined,
@@ -225,20 +229,29 @@ function propertyPromises(day: Day, place: Place, allSeries: readonly Asked[]): 
   ];
 }
 
+/** What JQL and CQL may call a verdict. An open approval that no one can decide on is outdated. */
+function searchStatesOf(verdict: string | undefined, plan?: Asked['plan']): readonly (string | undefined)[] {
+  if (verdict === 'pending') return ['pending', 'outdated'];
+  if (verdict === 'provisional') return ['pending'];
+  return [verdict === 'approved' && plan?.direct ? 'accepted' : verdict];
+}
+
 /**
- * One state for all series shows an open approval first, and "approved" only while every definition's holds. A series
- * with only cancelled approvals is left out, unless someone objected in one.
+ * One state for all series says "approved" while every definition's holds. Direct requests count only where no
+ * definition was used. A series with only cancelled approvals is left out, unless someone objected in one.
  */
 function overallPromises(surface: string, isApproved: boolean, all: readonly Asked[]): string[] {
   if (all.some(isLapsing)) return [];
-  const countingAt = (doubt: 'best' | 'worst') =>
-    all.filter((series) => series[doubt].some(({ end, hasObjection }) => end !== 'cancelled' || hasObjection));
+  function countingAt(doubt: 'best' | 'worst'): readonly Asked[] {
+    const counting = all.filter((series) =>
+      series[doubt].some(({ end, hasObjection }) => end !== 'cancelled' || hasObjection),
+    );
+    return counting.some(({ plan }) => !plan.direct) ? counting.filter(({ plan }) => !plan.direct) : counting;
+  }
   const allSeries = countingAt('best');
   const holds = (series: Asked) => series.verdict?.holds ?? mayHold(series);
   const mayBe =
-    !allSeries.some(isOpen) &&
-    allSeries.some(holds) &&
-    allSeries.every((series) => series.plan.direct || holds(series));
+    allSeries.some(holds) && allSeries.every((series) => holds(series) || (series.plan.direct && !isOpen(series)));
   return brokenOf({
     [`${surface} says approved, although a series is open or does not hold`]: isApproved && !mayBe,
     [`every series holds, and ${surface} does not say so`]: !isApproved && mayBe && countingAt('worst').every(holds),
