@@ -117,7 +117,7 @@ it('doesn’t let a direct request open a gate, even if the rule names the built
   await story.settle(10);
 
   expect(await story.move('SHOP-1', ada.accountId, FINISH)).toContain('A direct request can’t open this transition.');
-  expect(story.property()).toMatchObject({ state: 'approved', approved: [] });
+  expect(story.property()).toMatchObject({ state: 'accepted', approved: [] });
   const listed = [await story.admin('definitions/list'), await story.admin('definitions/names')];
   expect(JSON.stringify([...listed, (await story.look(SHOP_1)).definitions])).not.toContain('def-direct');
   expect(accepted(await story.own<NamedChoice[]>('delegations/definitions', 'ben'))[0]?.id).toBe('def-direct');

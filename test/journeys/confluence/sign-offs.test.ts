@@ -436,7 +436,7 @@ describe('a request that is cancelled after an objection', () => {
       'baton-approval': { title: 'Approval cancelled' },
       baton_approval: { state: 'cancelled' },
     });
-    expect((await openMacro(story, 'dev')).signOffs.map(({ tone }) => tone)).toEqual(['warning', 'good']);
+    expect((await openMacro(story, 'dev')).signOffs.map(({ tone }) => tone)).toEqual(['warning']);
   });
 
   it('is corrected without a message where an earlier version wrote "approved"', async () => {

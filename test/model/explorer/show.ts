@@ -37,7 +37,8 @@ function showStep(core: Core, approval: Approval, step: Step, index: number): Om
 
 /** A vote that holds reads "Vote closed". "Approved, final at 11:10 AM" says that it doesn't hold yet. */
 const hasPassed = (state?: string): boolean => state === 'approved' || state === 'accepted';
-const saysApproved = (words = ''): boolean => /^(Approved|Vote closed)(?!, (not )?final)/.test(words);
+const saysApproved = (words = ''): boolean =>
+  /^(Approved|Vote closed|Direct request accepted)(?!, (not )?final)/.test(words);
 
 type Subject = {
   readonly all: readonly Approval[];
