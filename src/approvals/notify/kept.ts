@@ -103,7 +103,7 @@ type KeptOfStep = {
 type KeptOfApprover = {
   _:
     | 'id round addressIgnored barred outside isUnnamed byAdmin objectedIn hasObjected askedAbout space'
-    | 'formerReporter isForFormerRow inPlaceOf added onTop isEditor isInstead';
+    | 'formerReporter isForFormerRow inPlaceOf added onTop isEditor isInstead backFrom';
   delegates: 'id until enteredBy';
   called: 'by reason';
   successor: 'to by reason at';

@@ -135,6 +135,11 @@ const lookedUp = {
   isEditor: optionalTrue,
   /** Set if only the step's `instead` names the approver. See `cover/instead.ts`. */
   isInstead: optionalTrue,
+  /**
+   * The `toldAt` of the approver's latest reported absence that has ended, so that its notice can say who is back.
+   * `commands/sync-people.ts` sets it, and it never needs clearing.
+   */
+  backFrom: z.optional(instant),
 };
 
 /**

@@ -62,8 +62,19 @@ function withAbsences(approval: PendingApproval, lookup: AbsenceLookup, at: Inst
       );
     // Infinity if there is no such return, so that no reminder counts as missed.
     const awaySince = Math.min(...ended.filter(unblocksSeat).map(({ since }) => since));
-    return withStep(result, index, withRestartedReminders(step, awaySince, at));
+    return withStep(result, index, withReturns(withRestartedReminders(step, awaySince, at), ended));
   }, after);
+}
+
+/** Notes in their seats who is back from an absence that the requester was told of. */
+function withReturns(step: Step, ended: readonly ApproverAbsence[]): Step {
+  const toldAtOf = (person: PersonId) => ended.find(({ id }) => id === person)?.toldAt;
+  if (step.status !== 'open' || step.approvers.every(({ id }) => toldAtOf(id) === undefined)) return step;
+  const approvers = step.approvers.map((seat) => {
+    const backFrom = toldAtOf(seat.id);
+    return backFrom === undefined ? seat : { ...seat, backFrom };
+  });
+  return { ...step, approvers };
 }
 
 /** A stored absence ends at its end date, or as soon as a lookup of that person no longer finds it. */

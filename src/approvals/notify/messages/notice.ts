@@ -28,6 +28,7 @@ import { voidReasonOf } from '../../core/verdict/verdict';
 import { HOW_TO_GIVE_ACCESS } from '../../core/words';
 import type { Values } from '../catalog';
 import { absenceReportedAt, eventSequence, isForwarded } from '../keys';
+import { awaitedAfterReturn } from '../planning/returns';
 import { adviceWithoutRestart } from '../words/advice';
 import { passedOnNote } from '../words/passed-on';
 import { NOT_RENEWED, obstacleText } from '../words/renewal';
@@ -321,8 +322,15 @@ export const noAccess = (source: MessageSource): ApprovalMessage => ({
 });
 
 /** Replaces a notice that no longer asks for anything. */
-export const resolved = (source: MessageSource): ApprovalMessage =>
-  say(source, source.row.topic === 'outcome' && source.approval.status === 'cancelled' ? 'restored' : 'resolved');
+export function resolved(source: MessageSource): ApprovalMessage {
+  const { approval, row } = source;
+  if (row.topic === 'outcome' && approval.status === 'cancelled') return say(source, 'restored');
+  const back = awaitedAfterReturn(approval, row);
+  if (back.length === 0) return say(source, 'resolved');
+  const verb = back.length === 1 ? 'is' : 'are';
+  const note = phrase`${namesFor(undefined, back)} ${verb} back. The approval still waits for them.`;
+  return { ...say(source, 'resolved'), notes: [note] };
+}
 
 export const standInNote = ({ requester }: Approval): Phrase =>
   phrase`You stand in for ${{ person: requester }}, who can’t open the work item.`;

@@ -15,6 +15,7 @@ import { withStandIn } from './forwarding';
 import { answerUpdates, questionUpdates } from './questions';
 import { remindersOf } from './reminders';
 import { planReplies } from './replies';
+import { returnUpdates } from './returns';
 import {
   deciderUpdates,
   earlierRequestsOf,
@@ -85,6 +86,7 @@ export function plan(
       ...questionUpdates(approval, plainEvents),
       ...answerUpdates(approval, changedSteps),
       ...turnNotices.updated,
+      ...returnUpdates(approval, changedSteps, plainEvents),
       ...voidComments.updated,
       ...editNotices.flatMap(({ updated }) => updated),
       // The outcome's comment may have been held back by an edit that is now undone.
