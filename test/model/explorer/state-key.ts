@@ -6,7 +6,7 @@ import { minuteOf, ORIGIN, type Stored, type World } from './world';
 const IGNORED = new Set([
   ...['display', 'askedAgain', 'changedFrom', 'changes', 'edits', 'parts', 'earlier', 'replies', 'url', 'title'],
   ...['terms', 'definition', 'asks', 'deadline', 'allow', 'exclude', 'when', 'staffedAt', 'scope', 'outsiders'],
-  'restart',
+  ...['restart', 'backFrom'],
 ]);
 
 /** Who gave a seat matters only if it came from a space, and who rejected earlier only to silence. Who cancelled doesn't matter. */

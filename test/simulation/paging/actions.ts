@@ -99,6 +99,9 @@ async function inForm(scene: Scene, by: string, button: string, fill?: (form: st
   await click(scene, by, button);
   const form = JSON.stringify(screen().views.at(-1)?.blocks ?? []);
   if (form.includes('"input"')) await night.submit(by, { reason: REASON, ...fill?.(form) });
+  // A form that is refused at once stays open.
+  const refusedForm = screen().views.findLast(({ submit }) => submit !== undefined);
+  if (refusedForm !== undefined) await night.sandbox.slack.close({ viewId: refusedForm.id, user: slackUser(by) });
   const reply = replies()[known]?.text ?? 'no reply';
   const isConfirmed = CONFIRMATION.test(reply);
   if (!isConfirmed) night.log.tell(`  refused: ${reply}`);

@@ -17,7 +17,9 @@ export function awaitedAfterReturn(approval: Approval, notice: PlannedNotificati
   return step.approvers
     .filter(({ id, backFrom }) => backFrom === absenceReportedAt(notice) && awaited.includes(id))
     .map(({ id }) => id)
-    .filter((id) => awayUntil(approval, id, step) === undefined && absenceContactOf(approval, [id]) === notice.recipient);
+    .filter(
+      (id) => awayUntil(approval, id, step) === undefined && absenceContactOf(approval, [id]) === notice.recipient,
+    );
 }
 
 /** The notices about absences that have ended, in the steps that changed. Nothing else redraws an ended notice. */
