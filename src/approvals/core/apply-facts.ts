@@ -8,6 +8,7 @@ import { writtenFields } from './content/own-writes';
 import { withQuotedPeople } from './content/quoted-people';
 import type { StaffCommand, SubjectReading } from './fresh';
 import type { Approval } from './model';
+import { withUndoLock } from './offers/undo-lock';
 import { type ApprovalRun, append, applyAll, eventsOf } from './run';
 import { mustStartOver } from './steps/foreign-seats';
 import { withUnnamedSeats } from './steps/outsiders';
@@ -29,7 +30,7 @@ export function applyFacts(
   lookups: readonly StaffCommand[] = [],
 ): ApprovalRun {
   if (reading === undefined) return applyAll(run, [{ type: 'note-access', isReadable: false }, ...lookups]);
-  const observed = applyAll(applyFactsBeforeLookups(run, reading), [
+  const observed = applyAll(applyUndoLocks(applyFactsBeforeLookups(run, reading), lookups), [
     ...lookups,
     // This is the first comparison for an outdated approval. For any other, it repeats the one before the lookups.
     compareContentCommand(withExcusedFiles(run.approval, reading.harmless?.files), reading),
@@ -41,6 +42,9 @@ export function applyFacts(
   const recorded = append(compared, recordDetails(run, compared, reading));
   return syncTurns(run, recorded, reading);
 }
+
+const applyUndoLocks = (start: ApprovalRun, lookups: readonly StaffCommand[]): ApprovalRun =>
+  lookups.reduce((run, lookup) => append(run, withUndoLock(run.approval, lookup, run.now.at)), start);
 
 /** Updates the rest of the record, starting with its log of edits. `start` is the run before the facts were applied. */
 function recordDetails(start: ApprovalRun, run: ApprovalRun, reading: SubjectReading): ApprovalTransition {

@@ -212,7 +212,7 @@ export function createExternalPage(deps: Deps) {
     if (stored === undefined) return undefined;
     const secret = await key();
     const markOf = (person: PersonId) => toPersonMark(secret, person);
-    const linkState = linkStateOf(stored.state, link, { markOf, at: now(), sequence: stored.sequence });
+    const linkState = linkStateOf(stored.state, link, { markOf, at: now() });
     return { link, token, isHead, stored, linkState };
   }
 

@@ -60,7 +60,7 @@ const KINDS: readonly DecisionKind[] = ['approve', 'reject', 'vote', 'request-ch
 export function linkStateOf(
   approval: Approval,
   link: DecisionLink,
-  { markOf, at }: { markOf: (person: PersonId) => string; at: Instant; sequence?: number },
+  { markOf, at }: { markOf: (person: PersonId) => string; at: Instant },
 ): LinkState {
   const step = approval.steps[link.step];
   if (step === undefined || isDeleted(approval)) return { type: 'not-found' };

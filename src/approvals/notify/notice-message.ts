@@ -1,6 +1,7 @@
+import type { Instant } from '../../base/shared/brand';
 import { ownTopicOf } from '../../messaging/core/model';
 import type { Phrase } from '../../messaging/templates/phrase';
-import type { Step } from '../core/model';
+import { REMINDER_INTERVAL_MS, type Step } from '../core/model';
 import { type Offer, reminderOffer } from '../core/offers/offers';
 import { actingRequester } from '../core/steps/stand-in';
 import { isUndecided } from '../core/steps/steps';
@@ -32,7 +33,9 @@ export function noticeMessage(source: MessageSource, step: Step): ApprovalMessag
 }
 
 function withAdvice(source: MessageSource, message: ApprovalMessage): ApprovalMessage {
-  const advice = adviceIn(source, message);
+  const isResting = !source.isEmail && reminderReturnsAt(source) !== undefined;
+  const options = message.options?.filter((option) => option !== 'remind' || !isResting);
+  const advice = adviceIn(source, { ...message, options });
   return advice.length === 0 ? message : { ...message, notes: [...(message.notes ?? []), ...advice] };
 }
 
@@ -67,11 +70,28 @@ function subjectOrName(
 }
 
 /** The requester can remind undecided approvers, but only from a notice with an `end`, which removes the button. */
-function reminderIn(type: NoticeType, { approval, row }: MessageSource, step: Step): Offer<'remind'> | undefined {
+function reminderIn(
+  type: NoticeType,
+  { approval, row }: MessageSource,
+  step: Step,
+  at?: Instant,
+): Offer<'remind'> | undefined {
   const requester = actingRequester(approval);
   if (row.recipient !== requester || isForwarded(row) || endCheckOf(type, approval) === undefined) return undefined;
   if (outlastsStep(type) || !step.approvers.some(isUndecided)) return undefined;
-  return reminderOffer(approval, { id: requester }, { step: row.step });
+  return reminderOffer(approval, { id: requester }, { step: row.step, at });
+}
+
+/** When Remind comes back to a notice that lacks it only because a reminder has just gone out. */
+export function reminderReturnsAt(source: MessageSource): Instant | undefined {
+  const { approval, row } = source;
+  const step = approval.steps[row.step];
+  if (row.kind !== 'notice' || row.isResolved || row.hidden || step?.status !== 'open') return undefined;
+  const type = noticeTypeOf(row);
+  if (type === undefined || step.remindedAt === undefined || reminderIn(type, source, step)) return undefined;
+  const at = step.remindedAt + REMINDER_INTERVAL_MS;
+  const hasOwnButtons = 'remind' in (type.content(source, step).offers ?? {});
+  return at > step.staffedAt && !hasOwnButtons && reminderIn(type, source, step, at) ? at : undefined;
 }
 
 /** A fault that holds up no step, such as a refused write, stands until it is repaired. */

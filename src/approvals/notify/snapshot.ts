@@ -12,6 +12,7 @@ import { isNews } from './keys';
 import { mayGainRemarks } from './messages/review';
 import { isClosingReply } from './messages/thread';
 import { newsStateOf } from './news/message';
+import { reminderReturnsAt } from './notice-message';
 import { endCheckOf } from './notice-type';
 import { noticeTypeOf } from './notices';
 import { hiddenRequestNoticeFor } from './planning/access-notices';
@@ -47,6 +48,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   contentHash: (planned) => (isNews(planned) ? newsStateOf(approval) : undefined),
   obsoleteReason: (planned) => obsoleteReason(approval, planned),
   mentionStateOf: (row) => mentionStateOf(approval, row),
+  redrawAtOf: (row) => reminderReturnsAt({ approval, row }),
   reminderGroupOf: (row) => reminderGroupOf(approval, row),
   isStale: (planned) => isStale(approval, planned),
   endCheckOf: (planned) => endCheckOf(noticeTypeOf(planned), approval),

@@ -19,6 +19,7 @@ import { DECISION_KINDS } from '../schema/submission-schema';
 import { renderDetails } from './details';
 import { answerView, questionView, reassignForm, renderDecisionForm } from './form-views';
 import { toRequest, toTask } from './inbox';
+import { ownDecisionView } from './own-decision';
 import { type DialogContent, dialogPart, renderDialog } from './reading/render';
 import { type FormContent, formBlocks, formView } from './request/view';
 
@@ -77,6 +78,7 @@ export async function approvalExamples(at: Instant): Promise<readonly SlackExamp
     { name: 'Ask a question', view: questionView(approval) },
     { name: 'Answer a question', view: answerView('Why?', approval, {}) },
     { name: 'View details', view: renderDetails(approval, { people, comments: new Map(), at }) },
+    { name: 'Your decision', view: ownDecisionView(approval, { by: account, message: undefined, step: 0 }, at) },
     ...dialogs(approval, step),
     requestForm(undefined),
     requestForm({ id: 'example', name: 'Example', steps: [{ name: 'Review', isChosen: false, text: 'Ada Brook' }] }),

@@ -31,6 +31,7 @@ import { answerFormMetadata, formMetadata, seenIn } from '../notify/slack/seen';
 import { type SlackContentPolicy, slackView, type ViewForSlack } from '../notify/slack/view';
 import { peopleInTimeline, renderDetails } from './details';
 import { answerView, questionView, reassignForm, renderDecisionForm } from './form-views';
+import { ownDecisionView } from './own-decision';
 
 /**
  * Decides whether a person may open a form, and what it may show them. A `ViewForSlack` is the approval without what its
@@ -67,6 +68,8 @@ const RENDERERS: Record<FormId, FormRenderer> = {
   'ask-question': renderQuestionForm,
   'answer-question': renderAnswerForm,
   details: renderDetailsForm,
+  'own-decision': async (approval, click, { at }) =>
+    isDeleted(approval) ? err(refused('not-found')) : ok(ownDecisionView(approval, click, at)),
 };
 
 /** Shows the details modal if the requested form existed only in an earlier app version. */

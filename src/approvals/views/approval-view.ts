@@ -11,7 +11,7 @@ import { foreseenInstead, type NotAsked, notAskedIn } from '../core/cover/not-as
 import { overdueSince } from '../core/deadlines/overdue';
 import { isDirect } from '../core/direct';
 import type { AdminRole, Approval, Approver, ClosedStep, Decision, Step } from '../core/model';
-import { decisionOffer } from '../core/offers/offers';
+import { decisionOffer, delegateOffer } from '../core/offers/offers';
 import { isRequestAgainDue } from '../core/offers/restart-check';
 import { extraApprovers, tally } from '../core/steps/quorum';
 import type { Seat } from '../core/steps/seat';
@@ -55,7 +55,7 @@ import {
 
 export type ApprovalContext = Omit<
   StepContext,
-  'aboutOf' | 'awayUntil' | 'instead' | 'notAsked' | 'stuck' | 'subject'
+  'aboutOf' | 'awayUntil' | 'delegateOffer' | 'instead' | 'notAsked' | 'stuck' | 'subject'
 > & {
   readonly may: AllowedActionsView;
   readonly viewer?: AccountId;
@@ -77,6 +77,8 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     subject: approval.subject,
     stuck: unreadable ?? (lacksRequester(approval) ? requesterGoneText(approval.ownerStandsIn) : undefined),
     awayUntil: (id: PersonId, step: Step) => awayUntil(approval, id, step),
+    delegateOffer: (id: PersonId, seat: { step: number; holder: PersonId }) =>
+      delegateOffer(approval, id, { ...seat, at: context.at }),
     aboutOf: (decision: Decision) => basisText(approval, decision),
   };
   return {
@@ -227,6 +229,7 @@ type StepContext = Pick<Approval, 'due' | 'subject'> & {
   /** Advice to show if no step can go on, because of the subject or the requester. */
   readonly stuck?: string | undefined;
   awayUntil(id: PersonId, step: Step): Instant | undefined;
+  delegateOffer(id: PersonId, seat: { step: number; holder: PersonId }): ReturnType<typeof delegateOffer>;
   readonly notAsked: readonly NotAsked[];
   /** Set if the step hasn't opened, and will ask its `instead`. */
   readonly instead: readonly PersonId[] | undefined;
@@ -341,7 +344,9 @@ function toApproverView(
   const reason = notAsked && excludedText(notAsked, context.subject.kind);
   return {
     id,
-    delegates: delegates.flatMap(({ id: who, until }) => (context.at < until ? [{ id: who, until }] : [])),
+    delegates: delegates
+      .filter((each) => context.at < each.until && context.delegateOffer(each.id, { step: index, holder: id }))
+      .map(({ id: who, until }) => ({ id: who, until })),
     away: step.status === 'open' && isUndecided(approver) ? toAwayView(context.awayUntil(id, step)) : undefined,
     decision: decision && toDecisionView(decision, step, context),
     notice: request && toNoticeView(request, context.words),

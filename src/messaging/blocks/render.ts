@@ -64,7 +64,7 @@ export const renderAnswer = (
   });
 
 /** Stands beside an answer's first paragraph. */
-export type AnswerButton = Pick<SectionBlock, 'accessory' | 'block_id'>;
+export type AnswerButton = Pick<SectionBlock, 'accessory'>;
 
 /** Gives a rendered message other blocks. Screen readers read `status` in place of `BUTTON_HINT`. */
 export const withStatus = (text: string, blocks: readonly KnownBlock[], status: string): Message =>

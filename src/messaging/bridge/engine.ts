@@ -161,8 +161,10 @@ export type OnwardButtons = {
   /** Opens the next request of a list. */
   readonly next?: Button;
   readonly undo?: Button;
-  /** A block ID that ties `undo` to the present decision, for an answer that can't be updated. */
+  /** A block ID that ties `undo` to the present decision, for a dialog that stays open. */
   readonly undoBlock?: string;
+  /** Opens a dialog with `undo`, for an answer that can't be updated. */
+  readonly toUndo?: Button;
   /** Opens the same request again. */
   readonly again?: Button;
   readonly isListDone?: boolean;

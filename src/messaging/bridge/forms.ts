@@ -82,7 +82,8 @@ export function createForms(deps: Deps) {
   async function openForm({ click, connection, deadline }: ModalRequest, name: string): Promise<string | undefined> {
     const { team, user, userTeam, enterprise, token, block } = click;
     const form = click.kind === 'button' || isOwnForm(name) ? name : `${name}${AT_HOME}`;
-    const { message, responseUrl } = click.kind === 'button' ? click : {};
+    // An ephemeral answer isn't the message that its token stands for.
+    const { message, responseUrl } = click.kind === 'button' && !click.isEphemeral ? click : {};
     const wanted = { sender: { team, user, userTeam, enterprise }, form, token, message, responseUrl, block };
     const view = await open(click, connection, loadingView(titleOf(form, token)));
     if (view === undefined) {

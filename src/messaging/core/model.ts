@@ -302,6 +302,8 @@ type RowContent = {
    * update when that ends.
    */
   readonly redraw?: 'owed' | 'begun' | 'after-click';
+  /** When the message changes without an event, as when a button comes back. Follows the snapshot's `redrawAtOf`. */
+  readonly redrawAt?: Instant;
   readonly sent?: Transcript & { readonly at: Instant; readonly attempts: number };
   /** The text that would have been posted if the channel were not in shadow mode. */
   readonly shadow?: Transcript;

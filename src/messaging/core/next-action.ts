@@ -74,7 +74,7 @@ export function nextDueAt(row: Notification): Instant | undefined {
   if (pendingOperation(row) !== undefined) return row.retryAt;
   // A message that shows a waiting click stays due, because the run that ends the click may die before the redraw.
   const showsWaitingClick = row.redraw === 'after-click' && canBeRedrawn(row);
-  return showsWaitingClick ? (row.updatedAt ?? row.createdAt) : undefined;
+  return showsWaitingClick ? (row.updatedAt ?? row.createdAt) : row.redrawAt;
 }
 
 /** Whether the row's next operation is an update that isn't due yet, and that no invocation has claimed. */

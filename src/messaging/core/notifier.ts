@@ -157,6 +157,8 @@ type SnapshotContent = {
    * update.
    */
   contentHash?(planned: PlannedNotification): string | undefined;
+  /** When the message will change with time alone. It is redrawn then, and whenever this value changes. */
+  redrawAtOf?(row: Notification): Instant | undefined;
   /** A mention in a comment is reworded whenever this value changes. Undefined leaves the comment as it is. */
   mentionStateOf?(row: Notification): string | undefined;
   /** Names what a reminder repeats. Such reminders share one comment, which mentions each reader once. */

@@ -143,6 +143,7 @@ const data = z.lazy(() =>
     wanted: anyNumber,
     digest: optionalText,
     redraw: z.optional(z.enum(['owed', 'begun', 'after-click'])),
+    redrawAt: optionalNumber,
     claim: z.optional(z.object({ doing: z.enum(OPERATIONS), until: anyNumber })),
     sent: z.optional(z.object({ ...transcript.shape, at: anyNumber, attempts: anyNumber })),
     shadow: z.optional(transcript),

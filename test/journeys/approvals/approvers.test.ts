@@ -94,3 +94,24 @@ it('never lets requesters approve their own request, and waits for an administra
   expect(accepted(await story.admin('approvals/stuck')).rows).toEqual([]);
   expect(await story.decide('cleo', 'approve')).toMatchObject({ ok: true, value: { requester: ben.accountId } });
 });
+
+it('takes Undo from an approver who leaves the field after their decision has closed the step', async () => {
+  const story = await openStory();
+  await fillIn(story, ben);
+  const steps = [step([], { asks: { type: 'field', field: APPROVERS_FIELD } })];
+  await story.define('By field', steps, { terms: { undoMinutes: 60 } });
+  await story.start('By field');
+  accepted(await story.decide('ben', 'approve'));
+  expect(actionsOf(story.message('ben'))).toContain('withdraw');
+
+  await fillIn(story, cleo);
+
+  expect(actionsOf(story.message('ben'))).not.toContain('withdraw');
+  expect(await story.approval('ben')).toMatchObject({
+    state: 'approved',
+    may: expect.not.objectContaining({ withdraw: expect.anything() }),
+  });
+
+  await fillIn(story, ben);
+  accepted(await story.withdraw('ben'));
+});

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { choicesOf, wordsOf } from '../../support/slack-reading';
+import { actionsOf, choicesOf, wordsOf } from '../../support/slack-reading';
 import { openStory, PEOPLE, SHOP_1_NAME, type Story, step } from '../../support/story';
 
 const HOUR_MS = 3_600_000;
@@ -75,6 +75,14 @@ it('keeps an overdue step open, reminds each working day, and then tells the req
 
   await story.press('ada', 'remind');
   expect(story.messages('cleo')).toHaveLength(7);
+  const offersRemind = () => [
+    actionsOf(story.message('ada')).includes('remind'),
+    /send a reminder/.test(wordsOf(story.message('ada'))),
+  ];
+  await story.settle(55);
+  expect(offersRemind()).toEqual([false, false]);
+  await story.settle(11);
+  expect(offersRemind()).toEqual([true, true]);
   await story.press('cleo', 'approve');
   expect(story.property()).toMatchObject({ state: 'approved' });
 });

@@ -137,3 +137,22 @@ it('offers Undo only while the step still names the approver', async () => {
   expect(actionsOf(story.message('ben'))).toContain('withdraw');
   accepted(await story.withdraw('ben'));
 });
+
+it('takes Undo from an approver who is found to have left the step that their decision closed', async () => {
+  const story = await openStory();
+  onTestFinished(() => story.sandbox.close());
+  const groups = story.sandbox.world.groups.slice(0, 1).map(({ id, name }) => ({ id, name }));
+  const setMember = ({ accountId }: { accountId: string }) =>
+    story.sandbox.jira.setMembers(groups[0]?.id ?? '', [accountId]);
+  setMember(PEOPLE.ben);
+  await story.define('Order', [step([], { asks: { type: 'group', groups } })], { terms: { undoMinutes: 60 } });
+  await story.start('Order');
+  accepted(await story.decide('ben', 'approve'));
+
+  setMember(PEOPLE.cleo);
+  await story.settle(10);
+  expect(await story.withdraw('ben')).toMatchObject({ ok: false, error: 'You’re no longer an approver here.' });
+
+  expect(actionsOf(story.message('ben'))).not.toContain('withdraw');
+  expect((await story.approval('ben')).may.withdraw).toBeUndefined();
+});

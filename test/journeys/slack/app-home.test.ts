@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { HOUR_MS } from '../../../src/base/shared/durations';
-import { buttonsOf, choicesOf, wordsOf } from '../../support/slack-reading';
+import { actionsOf, buttonsOf, choicesOf, wordsOf } from '../../support/slack-reading';
 import { openStory, PEOPLE, RETURN_POLICY, SHOP_2, step } from '../../support/story';
 
 const { ada, ben, cleo } = PEOPLE;
@@ -74,6 +74,9 @@ it('lets the requester remind the remaining approvers', async () => {
   const reminded = `Reminder sent to <@${ben.slack}> and <@${cleo.slack}> about SHOP-2.`;
   expect(wordsOf(story.home('ada'))).toContain(reminded);
   expect(story.headlines('ben')).toHaveLength(2);
+  expect(actionsOf(story.home('ada'))).not.toContain('remind');
+  await story.hours(1);
+  expect(actionsOf(await story.openHome('ada'))).toContain('remind');
 });
 
 it('delegates to a colleague Baton has never messaged, until the delegation is ended', async () => {

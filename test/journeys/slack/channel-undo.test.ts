@@ -34,6 +34,14 @@ async function press(action: string, message = post()): Promise<void> {
   await story.sandbox.drain();
 }
 
+const dialog = () => story.modal('ben');
+
+async function undoInDialog(): Promise<void> {
+  story.sandbox.clock.advance(1_000);
+  await story.sandbox.slack.click({ viewId: dialog().id, user, actionId: 'withdraw' });
+  await story.sandbox.drain();
+}
+
 it.each([
   ['a click', () => press('approve')],
   ['a form', () => press('reject-with-comment').then(() => story.submit('ben', { comment: 'Not yet' }))],
@@ -47,12 +55,29 @@ it.each([
   await decide();
   await story.sandbox.drain();
 
-  await press('withdraw', answer());
+  await press('own-decision', answer());
+  expect(wordsOf(dialog())).toMatch(/You (approved|rejected) .* You can undo this until/);
+  await undoInDialog();
   await story.settle(15);
 
-  expect(answers().map(wordsOf)).toEqual(['Your decision on SHOP-1 is undone. You can decide again.']);
-  expect([await state(), actionsOf(answer())]).toEqual(['pending', []]);
+  expect(answers().map(wordsOf).slice(1)).toEqual(['Your decision on SHOP-1 is undone. You can decide again.']);
+  expect([await state(), actionsOf(dialog())]).toEqual(['pending', ['read']]);
   expect(choicesOf(post())).toContain('approve');
+});
+
+it.each<[string, () => Promise<unknown>, RegExp]>([
+  ['the approval is final', () => story.settle(10), /You approved .* can no longer be undone/],
+  ['the decision is undone', () => story.withdraw('ben'), /no longer counts/],
+  ['action buttons are off', () => turnOff('actionButtons'), /Jira|Confluence/],
+])('opens a dialog without Undo once %s', async (_what, happen, words) => {
+  await ask();
+  await press('approve');
+  await happen();
+
+  await press('own-decision', answer());
+
+  expect(wordsOf(dialog())).toMatch(words);
+  expect([...actionsOf(answer()), ...actionsOf(dialog())]).not.toContain('withdraw');
 });
 
 it.each<[string, () => Promise<unknown>]>([
@@ -60,15 +85,16 @@ it.each<[string, () => Promise<unknown>]>([
   ['a later decision has taken its place', () => story.withdraw('ben').then(() => story.decide('ben', 'approve'))],
   ['action buttons are off', () => turnOff('actionButtons')],
   ['decisions need a login', () => turnOff('actWithoutLogin')],
-])('replaces the button with a refusal once %s', async (_what, happen) => {
+])('refuses Undo in a dialog that stays open until %s', async (_what, happen) => {
   await ask();
   await press('approve');
+  await press('own-decision', answer());
   await happen();
 
-  await press('withdraw', answer());
+  await undoInDialog();
 
-  expect([await state(), answers().map(actionsOf)]).toEqual(['approved', [[]]]);
-  expect(wordsOf(answer())).not.toMatch(/^You approved|is undone/);
+  expect(await state()).toBe('approved');
+  expect(wordsOf(dialog())).not.toMatch(/You approved|is undone/);
 });
 
 it('undoes a decision in the dialog that the post has opened', async () => {
@@ -111,15 +137,27 @@ it('says that the approval goes on after a rejection that doesn’t end it', asy
   await press('reject');
 
   expect(wordsOf(answer())).toBe('You rejected SHOP-1. The approval goes on, because others can still approve.');
-  expect(actionsOf(answer())).toEqual(['withdraw']);
+  expect(actionsOf(answer())).toEqual(['own-decision']);
 });
 
-it('undoes once after a double tap', async () => {
+it('undoes once after a double tap on Undo in the answer of an earlier version', async () => {
   await ask();
   await press('approve');
+  await press('own-decision', answer());
+  const { block_id } = dialog().blocks.at(-1) ?? {};
+  const { channel, ts } = answer();
 
-  await click('withdraw', answer());
-  await press('withdraw', answer());
+  for (let tap = 1; tap <= 2; tap += 1) {
+    story.sandbox.clock.advance(1_000);
+    const { body } = story.sandbox.slack.requestOfClick({ team: TEAM, channel, ts, user, actionId: 'own-decision' });
+    const payload = JSON.parse(new URLSearchParams(body).get('payload') ?? '');
+    const undo = story.sandbox.slack.sign({
+      ...payload,
+      actions: [{ ...payload.actions[0], action_id: 'withdraw', block_id }],
+    });
+    await story.sandbox.webTrigger(undo.url, undo);
+  }
+  await story.sandbox.drain();
 
   expect([await state(), answers().flatMap(actionsOf)]).toEqual(['pending', []]);
   expect(wordsOf(answer())).toContain('is undone');

@@ -49,7 +49,8 @@ const relevantFields = (approval: Approval): readonly string[] => [
   // An open request lists the files, even if a change of them doesn't count as an edit.
   ...(approval.status === 'pending' || isWatchingFiles(approval) ? ['attachment'] : []),
   ...approval.steps.flatMap(factsTestedBy).map(partOf),
-  ...(approval.status === 'pending' ? approval.steps.flatMap(lookupFields) : []),
+  // Until the outcome is final, an approver who leaves the field loses their Undo.
+  ...(approval.status === 'pending' || !approval.settled ? approval.steps.flatMap(lookupFields) : []),
 ];
 
 /** The reporter matters as an open request's customer or author, or as the person whose manager has approved. */

@@ -61,7 +61,7 @@ export function keepsSeat(step: Step, approver: Approver, { people, excluded, pr
 const clockOf = (step: Step): Pick<OpenStep, 'clock'> => ({ clock: 'clock' in step ? step.clock : undefined });
 
 /** A decision still counts when the step no longer names its approver, but no surface may offer to undo it. */
-function withDecisionLock(step: Step, approver: Approver, staffing: Staffing): Approver {
+export function withDecisionLock(step: Step, approver: Approver, staffing: Staffing): Approver {
   const { decision } = approver;
   if (decision === undefined) return approver;
   const isLocked = keepsSeat(step, approver, staffing) ? undefined : true;

@@ -33,6 +33,7 @@ export const FORMS = {
   'ask-question': { title: 'Ask a question', progress: 'Sending your question… You can close this.' },
   'answer-question': { title: 'Answer question', isSlow: true },
   details: { title: 'Approval', isReadOnly: true, isSlow: true },
+  'own-decision': { title: 'Your decision', isReadOnly: true, isDialog: true },
 } satisfies Record<string, FormDeclaration>;
 export type FormId = keyof typeof FORMS;
 
@@ -54,6 +55,7 @@ export const BUTTONS = {
   'approve-with-comment': { label: 'Approve with a comment…', action: opensForm('decide-approve') },
   'reject-with-comment': { label: 'Reject with a comment…', action: opensForm('decide-reject') },
   view: { label: 'View details', action: opensForm('details') },
+  'own-decision': { label: 'View your decision', action: opensForm('own-decision') },
   'reassign-approval': { label: 'Reassign…', action: opensForm('reassign-approval') },
   'ask-question': { label: 'Ask a question…', action: opensForm('ask-question') },
   'answer-question': { label: 'Answer…', style: 'primary', action: opensForm('answer-question') },
@@ -70,4 +72,5 @@ export const BUTTONS = {
 } satisfies ButtonTable<FormId | keyof typeof READING_FORMS>;
 export type ButtonId = keyof typeof BUTTONS;
 
-export const approvalButtons = slackButtons('apr-', BUTTONS, { ...FORMS, ...READING_FORMS });
+// The first dialog is the one in which a list's forms show their result.
+export const approvalButtons = slackButtons('apr-', BUTTONS, { ...READING_FORMS, ...FORMS });

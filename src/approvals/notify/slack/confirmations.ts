@@ -29,7 +29,7 @@ const DECISION_TEXTS: Record<DecisionKind, string> = {
   vote: 'You voted on',
 };
 
-/** `hasUndo` is set if the answer itself has that button, and so has to say how long it works. */
+/** `hasUndo` is set if the answer itself leads to Undo, and so has to say how long it works. */
 type AnswerContext = ClickContext & { readonly hasUndo?: boolean };
 
 const subjectName = ({ subject }: Approval): string => escapeMrkdwn(shortNameOf(subject), 100);

@@ -2,7 +2,7 @@ import type { AccountId, Instant, PersonId } from '../../../base/shared/brand';
 import { JIRA_ADMIN } from '../../core/authority';
 import type { AdminRole, Approval } from '../../core/model';
 import { ANY_TEXT, ANYONE } from '../../core/offers/offers';
-import { trialRefusal } from '../../core/offers/trial';
+import { commandOffer } from '../../core/offers/trial';
 import type { ApprovalPersonCommand } from '../../core/person-command';
 import { indexesOf } from '../../core/steps/steps';
 import { reassignableIn } from '../../core/steps/vacancies';
@@ -25,11 +25,8 @@ export const reassignCommands = (approval: Approval, from: PersonId, successor: 
 
 /** What a row offers the viewer. It needs no call to Jira or Confluence. */
 export function offersOf(approval: Approval, viewer: AccountId, at: Instant): Pick<ApprovalRow, 'remind' | 'reassign'> {
-  /** A recent reminder doesn't hide the action, because the response says when that reminder was sent. */
-  function isPossible(command: StepCommand, role?: AdminRole): boolean {
-    const refusal = trialRefusal(approval, { ...command, by: { id: viewer, role } }, at);
-    return refusal === undefined || refusal === 'reminded-recently';
-  }
+  const isPossible = (command: StepCommand, role?: AdminRole): boolean =>
+    commandOffer(approval, { ...command, by: { id: viewer, role } }, at) !== undefined;
 
   /** The viewer's role is unknown here, so the commands are tested with the highest role, and then with none. */
   function offer(commands: readonly StepCommand[]): { needsAdmin: boolean } | undefined {

@@ -26,6 +26,7 @@ export function onwardButtons(
     next: rest?.next === undefined ? undefined : { ...button('next-request', rest.next), text: nextLabel },
     undo: undo && button('withdraw', message.key, 'Undo your decision'),
     undoBlock: undo && undoBlockId(undo.decision),
+    toUndo: undo && button('own-decision', message.key),
     again: mayDecide ? { ...button('read', message.key), text: label('Review again') } : undefined,
     isListDone: left === 0,
   };

@@ -103,13 +103,13 @@ export function createLateAnswers(deps: Deps) {
     if (!wasShown) await sendAnswer(addressOf(to), text);
   }
 
-  /** Everyone sees the same post in a channel, so a person's Undo button goes into their ephemeral answer. */
+  /** Everyone sees the same post in a channel, so a person's way to Undo goes into their ephemeral answer. */
   async function buildChannelUndo(to: ReplyTarget): Promise<AnswerButton | undefined> {
     const { team, user, userTeam, enterprise, token, atHome } = to;
     if (token === undefined || atHome) return undefined;
     const sender = { team, user, userTeam, enterprise };
-    const { undo, undoBlock } = await deps.actionRunner.buildOnwardButtons(sender, token);
-    return undo && { accessory: undo, block_id: undoBlock };
+    const { toUndo } = await deps.actionRunner.buildOnwardButtons(sender, token);
+    return toUndo && { accessory: toUndo };
   }
 
   /** Shows the delay where the person clicked, and sends nothing. */

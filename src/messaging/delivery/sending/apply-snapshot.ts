@@ -1,5 +1,5 @@
 import type { Notification } from '../../core/model';
-import { needsRedraw } from '../../core/next-action';
+import { canBeRedrawn, needsRedraw } from '../../core/next-action';
 import { clicksOn, type Snapshot } from '../../core/notifier';
 import { belongsInInbox, suppressIfObsolete } from '../../core/obsolete';
 import { reopenDeadRequest, withWantedSequence } from '../../core/progress';
@@ -21,7 +21,7 @@ export function applySnapshot(stored: Notification, snapshot: Snapshot): Notific
   const asks = sequence >= row.wanted ? belongsInInbox(row, snapshot) : row.asks;
   if (asks && !row.asks) next = reopenDeadRequest(next);
   if (asks !== row.asks) next = { ...next, asks };
-  return suppressIfObsolete(withMentionState(next, snapshot), snapshot);
+  return suppressIfObsolete(withRedrawTime(withMentionState(next, snapshot), snapshot), snapshot);
 }
 
 /** Makes a mention in a comment due if its words are no longer true. Otherwise returns the same row. */
@@ -31,6 +31,20 @@ export function withMentionState(row: Notification, snapshot: Snapshot): Notific
   if (mentionState === undefined || mentionState === row.mentionState) return row;
   return { ...row, mentionState, isRewordOwed: true, wanted: snapshot.sequence };
 }
+
+/** Makes a message due if time has changed its buttons, or will at another time. Otherwise returns the same row. */
+export function withRedrawTime(row: Notification, snapshot: Snapshot): Notification {
+  if (snapshot.sequence < row.wanted) return row;
+  const redrawAt = redrawTimeOf(row, snapshot);
+  if (redrawAt === row.redrawAt) return row;
+  // Delivery updates a notice only if it has `isKept`.
+  const next: Notification = { ...row, redrawAt, isKept: true };
+  return canBeRedrawn(next) ? { ...next, redraw: 'owed' } : next;
+}
+
+/** Only a message of its own in Slack has buttons that can be redrawn. */
+export const redrawTimeOf = (row: Notification, snapshot: Snapshot): Notification['redrawAt'] =>
+  row.slack?.posted === undefined ? undefined : snapshot.redrawAtOf?.(row);
 
 /** A message that says "Saving your decision…" needs a redraw once no click on it is waiting any more. */
 const withRedrawAfterClicks = (row: Notification, snapshot: Snapshot): Notification =>

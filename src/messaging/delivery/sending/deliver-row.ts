@@ -23,7 +23,7 @@ import type { Bursts } from '../lists/bursts';
 import { awaitsList, holdForList, holdForRestOfDay, listEntryOf } from '../lists/rows';
 import type { NotificationStore } from '../store';
 import { withUnansweredWrite } from '../writes/timing';
-import { applySnapshot } from './apply-snapshot';
+import { applySnapshot, redrawTimeOf } from './apply-snapshot';
 import { type SendOnceDeps, type SendResult, sendOnce } from './send-once';
 import { createOutcomeStorage } from './store-outcome';
 import { mayHaveSkippedChanges } from './waiting-updates';
@@ -268,6 +268,7 @@ export function createRowDelivery(deps: RowDeliveryDeps) {
           ...stamp(clock.now()),
           ...result.storedAccess,
           redraw: redrawAfterDelivery(latestRow, clicksOn(snapshot, row).length > 0),
+          redrawAt: redrawTimeOf({ ...row, ...result.storedAccess, slack: result.slack ?? row.slack }, snapshot),
           revealedAt: revealedAt(row, result.storedAccess.hidden, clock.now()),
         },
         shown,

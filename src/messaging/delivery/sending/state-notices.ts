@@ -5,7 +5,7 @@ import { isShownInSlack, type Notification, type PlannedNotification } from '../
 import type { Snapshot } from '../../core/notifier';
 import { belongsInInbox } from '../../core/obsolete';
 import { type NotificationStore, notificationKey } from '../store';
-import { withMentionState } from './apply-snapshot';
+import { withMentionState, withRedrawTime } from './apply-snapshot';
 
 /**
  * Some notices report a state that can end, such as a step that is stuck. When it ends or comes back, the notice is
@@ -72,7 +72,7 @@ export async function syncStateNotices(
   for (const row of notices.filter(({ wanted }) => wanted <= snapshot.sequence)) {
     const hasStateEnded = endCheckOf?.(row);
     const isResolved = (await hasStateEnded?.(row, loadRows)) || undefined;
-    const next = withMentionState(withState(row, isResolved, snapshot), snapshot);
+    const next = withRedrawTime(withMentionState(withState(row, isResolved, snapshot), snapshot), snapshot);
     if (next === row) continue;
 
     const isBeingSent = row.claim !== undefined;

@@ -208,7 +208,7 @@ export const bulkTexts = {
   reassign: 'Reassign…',
   clear: 'Clear',
   dismiss: 'Dismiss',
-  notWaiting: 'There is no approver to remind or replace.',
+  notWaiting: 'There is no approver to remind or replace right now.',
   cannotAct: 'Ask the requester or an admin of the space to remind or reassign.',
   cannotRemind: 'Only the requester and admins of the space can remind.',
   cannotReassign: 'Only the approver and admins of the space can reassign.',

@@ -1,0 +1,229 @@
+import type { ApprovalCommand } from '../../../src/approvals/core/command';
+import { possibleDecidersIn } from '../../../src/approvals/core/deadlines/reminding';
+import type { Approval, CommandCaller, DecisionKind } from '../../../src/approvals/core/model';
+import { readersOf, roundOf } from '../../../src/approvals/core/steps/steps';
+import { createInbox } from '../../../src/approvals/notify/inbox';
+import { turnKeyOf } from '../../../src/approvals/notify/keys';
+import { turnNoticesOf } from '../../../src/approvals/notify/planning/turn-notices';
+import { BUTTONS, type ButtonId } from '../../../src/approvals/notify/slack/actions';
+import { offersOf } from '../../../src/approvals/overview/all/offers';
+import { inboxItems } from '../../../src/approvals/slack/inbox';
+import { onwardButtons } from '../../../src/approvals/slack/reading/onward';
+import { toApprovalView } from '../../../src/approvals/views/approval-view';
+import type { AllowedActionsView } from '../../../src/approvals/views/contract';
+import { allowedActionsOf } from '../../../src/approvals/views/may-view';
+import { type AccountId, type Instant, type PersonId, toAccountId } from '../../../src/base/shared/brand';
+import { DEFAULT_BEHAVIOR } from '../../../src/messaging/workspaces/model';
+import { inChannel, inSlack } from '../../support/approval-messages';
+import { crowd, notification, RITA } from '../../support/builders';
+import { ADMIN, addition, asker, question, reassignment, reminder, shelving } from '../../support/commands';
+import { actionsOf } from '../../support/slack-reading';
+
+/** Reads what each surface offers, as the commands that a person would send by taking the offer. */
+
+/** An offer holds if any of its commands is accepted, and counts for `holder` if it names one. */
+export type Offered = {
+  readonly name: string;
+  readonly commands: readonly ApprovalCommand[];
+  readonly holder?: string;
+};
+
+/** `drawn` is the approval as delivery passes it to a message at that time. */
+export type Moment = { readonly approval: Approval; readonly drawn: Approval; readonly at: Instant };
+export type Surface = (moment: Moment) => readonly Offered[] | Promise<readonly Offered[]>;
+
+const PEOPLE = [...crowd(7), RITA];
+const CALLERS = [...PEOPLE.map(asker), ADMIN];
+const NEWCOMER = toAccountId('newcomer');
+const comment = 'See above';
+
+type Click = { readonly by: AccountId; readonly step: number; readonly question?: number };
+
+const deciding =
+  (kind: DecisionKind) =>
+  ({ by, step }: Click): ApprovalCommand => ({ type: 'decide', by, step, kind, via: 'slack', comment, options: [1] });
+const answering = ({ by, question: asked = -1 }: Click): ApprovalCommand => ({
+  type: 'answer',
+  by,
+  question: asked,
+  comment,
+});
+
+/** A button without a command only shows something, or depends on more than the approval. */
+const COMMANDS: Record<ButtonId, ((click: Click) => ApprovalCommand) | undefined> = {
+  approve: deciding('approve'),
+  reject: deciding('reject'),
+  'request-changes': deciding('request-changes'),
+  abstain: deciding('abstain'),
+  vote: deciding('vote'),
+  'approve-form': deciding('approve'),
+  'reject-form': deciding('reject'),
+  'request-changes-form': deciding('request-changes'),
+  'abstain-form': deciding('abstain'),
+  'vote-form': deciding('vote'),
+  'approve-with-comment': deciding('approve'),
+  'reject-with-comment': deciding('reject'),
+  'reassign-approval': ({ by, step }) => reassignment(by, NEWCOMER, asker(by), step),
+  'ask-question': ({ by, step }) => question(by, step),
+  'answer-question': answering,
+  withdraw: ({ by, step }) => ({ type: 'withdraw', by, step }),
+  remind: ({ by, step }) => reminder(asker(by), step),
+  'request-again': ({ by }) => restarting(asker(by)),
+  'retry-action': undefined,
+  view: undefined,
+  'own-decision': undefined,
+  read: undefined,
+  'next-request': undefined,
+  'read-text': undefined,
+  'read-changes': undefined,
+  'read-previous': undefined,
+  'read-next': undefined,
+};
+
+/** The part of a restart that the rules decide. */
+const restarting = (by: CommandCaller): ApprovalCommand => ({ type: 'cancel', by, reason: 'restarted' });
+
+/** `clicks` are the ways in which the buttons can be used, such as by each approver in a channel. */
+export function offeredBy(ids: readonly string[], clicks: readonly Click[]): readonly Offered[] {
+  return ids.flatMap((name) => {
+    if (!Object.hasOwn(BUTTONS, name)) return [];
+    if (!Object.hasOwn(COMMANDS, name)) throw new Error(`Add the button ${name} to COMMANDS`);
+    const toCommand = COMMANDS[name as ButtonId];
+    return toCommand === undefined ? [] : [{ name, commands: clicks.map(toCommand) }];
+  });
+}
+
+const idsOf = (elements: readonly unknown[]): readonly string[] =>
+  actionsOf({ blocks: [{ type: 'actions', elements: elements.filter(Boolean) }] });
+
+const requestsIn = ({ id: record, steps }: Approval) =>
+  steps.flatMap((each, step) =>
+    [...readersOf(each)].map(([recipient, round]) =>
+      notification({ key: `${record}:${step}`, record, kind: 'request', step, recipient, round }),
+    ),
+  );
+
+/** The notices of the open turns, and one about a fault, which has Remind too. */
+const noticesIn = (approval: Approval) =>
+  [
+    ...turnNoticesOf(approval).map(({ notice }) => notice),
+    ...approval.steps.map((_, step) => ({ kind: 'notice', topic: 'not-delivered', step, recipient: RITA, round: 0 })),
+  ].map((planned) => notification({ ...planned, key: `${approval.id}:0`, record: approval.id }));
+
+const anyQuestionFor = ({ questions = [] }: Approval, click: Click): readonly Click[] => [
+  click,
+  ...questions.map(({ sequence }) => ({ ...click, question: sequence })),
+];
+
+async function homeOf({ approval, at }: Moment, by: AccountId): Promise<readonly Offered[]> {
+  const rows = [...requestsIn(approval), ...noticesIn(approval)].filter(({ recipient }) => recipient === by);
+  const inbox = await createInbox({
+    clock: { now: () => at },
+    notifications: { loadOpenRequests: async () => rows },
+    queries: {
+      loadListed: async () => [{ state: approval }],
+      listOpenRequests: async () => (approval.status === 'pending' && approval.requester === by ? [approval] : []),
+    },
+    remarks: { loadComments: async () => new Map(), loadChangeRequestComment: async () => undefined },
+  })(by);
+  const { tasks, requests } = inboxItems(inbox, by, undefined, DEFAULT_BEHAVIOR);
+  return [
+    ...tasks.flatMap(({ shownWith }, n) => {
+      const click = { by, step: inbox.waiting[n]?.index ?? -1 };
+      return offeredBy(idsOf(shownWith('yes').buttons(DEFAULT_BEHAVIOR)), anyQuestionFor(approval, click));
+    }),
+    ...requests.flatMap(({ shownWith }) =>
+      shownWith('yes')
+        .buttons(DEFAULT_BEHAVIOR)
+        .flatMap((button) => offeredBy(idsOf([button]), [{ by, step: Number(button.value?.split('#')[1]) }])),
+    ),
+  ];
+}
+
+function commandsInPanel(approval: Approval, by: CommandCaller, may: AllowedActionsView) {
+  const { decide, withdraw, resubmit, ask, closeVote } = may;
+  const { id } = by;
+  const choices = closeVote?.tied.length ? closeVote.tied.map(({ option }) => option) : [undefined];
+  return {
+    decide: decide?.kinds.map((kind) => deciding(kind)({ by: id, step: decide.step })),
+    withdraw: withdraw && [{ type: 'withdraw', by: id, step: withdraw.step }],
+    resubmit: resubmit && [{ type: 'resubmit', by, step: resubmit.step, seen: approval.basis }],
+    ask: ask && [question(id, ask.step)],
+    answer: may.answer?.map((asked) => ({ type: 'answer', by: id, role: by.role, question: asked, comment })),
+    closeVote: closeVote && choices.map((option) => ({ type: 'close-vote', by, step: closeVote.step, option })),
+    remind: may.remind.map((step) => reminder(by, step)),
+    reassign: may.reassign.map(({ step, from }) => reassignment(from as PersonId, NEWCOMER, by, step)),
+    addTo: may.addTo.map((step) => addition(NEWCOMER, by, step)),
+    remove: may.remove?.map(({ step, from }) => ({ type: 'remove-approver', by, step, who: from, reason: comment })),
+    moveDueDate: may.moveDueDate && [{ type: 'move-due-date', by, due: { at: 9e12, timeZone: 'UTC' } }],
+    cancel: may.cancel ? [{ type: 'cancel', by }] : [],
+    restart: may.restart ? [restarting(by)] : [],
+    archive: may.archive ? [shelving(by, 'archived')] : [],
+    unarchive: may.unarchive ? [shelving(by, 'none')] : [],
+    delete: may.delete ? [shelving(by, 'deleted')] : [],
+  } as Record<string, readonly ApprovalCommand[] | undefined>;
+}
+
+export const SURFACES = {
+  request: ({ drawn }) =>
+    requestsIn(drawn).flatMap((row) =>
+      offeredBy(actionsOf(inSlack(drawn, row)), [{ by: row.recipient as AccountId, step: row.step }]),
+    ),
+
+  channel: ({ drawn }) =>
+    drawn.steps.flatMap((each, step) =>
+      offeredBy(
+        actionsOf(inChannel(drawn, { step, round: roundOf(each) })),
+        possibleDecidersIn(drawn, step).map((by) => ({ by: by as AccountId, step })),
+      ),
+    ),
+
+  notice: ({ drawn }) =>
+    noticesIn(drawn).flatMap((row) => {
+      const click = { by: row.recipient as AccountId, step: row.step };
+      const clicks = row.topic === 'question' ? [{ ...click, question: turnKeyOf(row) }] : anyQuestionFor(drawn, click);
+      return offeredBy(actionsOf(inSlack(drawn, row)), clicks);
+    }),
+
+  dialog: ({ approval, at }) =>
+    requestsIn(approval).flatMap((message) => {
+      const click = { by: message.recipient as AccountId, step: message.step };
+      const { undo, again } = onwardButtons(approval, { ...click, message }, at);
+      const kind = approval.steps[click.step]?.vote ? 'vote' : 'approve';
+      return offeredBy([...idsOf([undo]), ...(again ? [kind] : [])], [click]);
+    }),
+
+  home: async (moment) => (await Promise.all(PEOPLE.map((by) => homeOf(moment, by)))).flat(),
+
+  panel: ({ approval, at }) =>
+    CALLERS.flatMap((by) =>
+      Object.entries(commandsInPanel(approval, by, allowedActionsOf(approval, by, at))).flatMap(([name, all = []]) =>
+        all.map((command) => ({ name, commands: [command] })),
+      ),
+    ),
+
+  'approver row'({ approval, at }) {
+    const context = { at, may: {}, words: {}, noticeOf: () => undefined, commentOf: () => undefined };
+    return toApprovalView(approval, context).steps.flatMap(({ approvers, vote }, step) =>
+      approvers.flatMap(({ id: holder, delegates }) =>
+        delegates.map(({ id }) => {
+          const command = deciding(vote ? 'vote' : 'approve')({ by: id as AccountId, step });
+          return { name: 'can decide too', holder, commands: [{ ...command, verified: [holder] }] };
+        }),
+      ),
+    );
+  },
+
+  'all approvals'({ approval, at }) {
+    const { remind, reassign } = offersOf(approval, RITA, at);
+    const inAnyStep = (needsAdmin: boolean, toCommand: (by: CommandCaller, step: number) => ApprovalCommand) =>
+      approval.steps.map((_, step) => toCommand({ id: RITA, role: needsAdmin ? ADMIN.role : undefined }, step));
+    return [
+      ...(remind ? [{ name: 'remind', commands: inAnyStep(remind.needsAdmin, reminder) }] : []),
+      ...reassign.map(({ from, needsAdmin }) => ({
+        name: 'reassign',
+        commands: inAnyStep(needsAdmin, (by, step) => reassignment(from as PersonId, NEWCOMER, by, step)),
+      })),
+    ];
+  },
+} satisfies Record<string, Surface>;
