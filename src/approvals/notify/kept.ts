@@ -42,7 +42,8 @@ export type KeptOfApproval = {
   listing: {
     _:
       | 'replacedBy setAside isRenewed isRequestedAgain isRetired isFollowedUp turnChange hasOverrulingChanged'
-      | 'voidBaselines movedTo movedToId comparedVersion sameTextIn';
+      | 'voidBaselines movedTo movedToId comparedVersion sameTextIn renewal';
+    renews: 'id validUntil state';
     ends: 'count id startedAt';
     earlier: 'id validUntil hasEnded version';
     failed: 'id closedAt digest requester';

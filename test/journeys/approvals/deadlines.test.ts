@@ -138,5 +138,5 @@ it('requests a renewal before an approval lapses', async () => {
     `Approval no longer valid: ${SHOP_1_NAME}`,
     `No longer valid: ${SHOP_1_NAME}`,
   ]);
-  expect(story.property()).toMatchObject({ state: 'pending', states: ['pending'], approved: [] });
+  expect(story.property()).toMatchObject({ state: 'lapsed', states: ['pending', 'lapsed'], approved: [] });
 });
