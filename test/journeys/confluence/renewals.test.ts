@@ -201,7 +201,7 @@ describe('the renewals of one day', () => {
 
     await pass(LAPSE_AT + HOUR_MS);
 
-    expect(news('cleo')).toEqual(['Rejected', 'No longer valid']);
+    expect(news('cleo')).toEqual(['Rejected']);
     expect(book.headlines('cleo').at(-1)).toContain('Policy 3');
   });
 });
