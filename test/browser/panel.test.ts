@@ -198,12 +198,18 @@ it('records a vote, and lets the moderator break the tie', async () => {
   const page = await openPanel('ben');
   const dialog = dialogOn(page);
 
-  for (const action of ['Vote', 'Close vote']) {
-    await press(page, action);
-    await dialog.getByRole('radio', { name: 'Blue' }).check();
-    await press(dialog, action);
-  }
+  await press(page, 'Vote');
+  await dialog.getByRole('radio', { name: 'Blue' }).check();
+  await press(dialog, 'Vote');
+  await press(page, 'Close vote');
+  await dialog.getByRole('radio', { name: 'Red' }).check();
+  await company.withdraw('cleo');
+  await press(dialog, 'Close vote');
 
+  await dialog.getByText('The votes have changed').waitFor();
+  await dialog.getByText('“Blue” wins.').waitFor();
+  expect((await company.approval()).state).toBe('pending');
+  await press(dialog, 'Close vote');
   await page.getByRole('listitem').getByText('BlueWins with 1 vote').waitFor();
 });
 

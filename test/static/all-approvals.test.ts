@@ -4,10 +4,11 @@ import { toDefinitionId } from '../../src/base/shared/brand';
 import { describeResults } from '../../static/app/src/all-approvals/bulk/result-text';
 import { runInChunks } from '../../static/app/src/all-approvals/bulk/run';
 import { formatAge, formatWait } from '../../static/app/src/all-approvals/duration';
+import { cellsOf } from '../../static/app/src/all-approvals/list/csv-cells';
 import { stateOf } from '../../static/app/src/all-approvals/list/row-text';
 import { headlineOf, rowsOf } from '../../static/app/src/all-approvals/times/rows';
 import { saveCsv } from '../../static/app/src/lists/export';
-import { bulkTexts } from '../../static/app/src/texts/all-approvals';
+import { allApprovalsTexts, bulkTexts } from '../../static/app/src/texts/all-approvals';
 import { definitionTexts } from '../../static/app/src/texts/definitions';
 import { listTexts } from '../../static/app/src/texts/lists';
 import { stepTimesTexts } from '../../static/app/src/texts/step-times';
@@ -41,6 +42,20 @@ it('says when a row’s approval is final', () => {
   const { label } = stateOf({ ...row(1), state: 'provisional', finalAt: Date.now() + MINUTE_MS });
 
   expect(label).toMatch(/^Approved, final .*\d:\d\d/);
+});
+
+it('exports how a vote ended, and times only in UTC', () => {
+  const votes = [[{ person: 'cleo' }, ' broke the tie']];
+  const closed = { outcome: 'approved', at: NOW, by: ['cleo'], steps: [], votes, isArchived: false } as const;
+  const provisional = { ...row(1), state: 'provisional', finalAt: Date.UTC(2099, 0, 2), closed } as const;
+
+  const cells = cellsOf(provisional, { nameOf: (id) => id.toUpperCase() }, 'https://site.example');
+
+  expect(Object.fromEntries(allApprovalsTexts.csv.columns.map((column, n) => [column, cells[n]]))).toMatchObject({
+    State: 'Not final yet',
+    'Vote result': 'CLEO broke the tie',
+    'Final at (UTC)': '2099-01-02 00:00:00',
+  });
 });
 
 describe('the result of a bulk action', () => {

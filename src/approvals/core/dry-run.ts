@@ -30,6 +30,8 @@ export type DryRunStep = {
   readonly cannotOpen?: readonly AccountId[];
   readonly excluded: readonly ExcludedPerson[];
   readonly problem?: DryRunProblem;
+  /** Why the moderator couldn't break a tie, if that is their task. */
+  readonly moderatorExclusion?: ExcludedPerson['because'];
   /** Computed as if the step opened now. */
   readonly clock?: StepClock;
 };

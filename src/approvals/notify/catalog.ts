@@ -243,7 +243,7 @@ const ENTRIES = {
     reader: 'Channel',
     variables: [...COMMON, 'moderator'],
     label: 'No decision needed',
-    body: 'No approver is left to decide.{{#moderator}} Waiting for {{moderator}} to close the vote.{{/moderator}}',
+    body: '{{#moderator}}All votes are in. Waiting for {{moderator}} to close the vote.{{/moderator}}{{^moderator}}No approver is left to decide.{{/moderator}}',
     only: 'channel',
     example: OPEN,
   },
@@ -444,6 +444,7 @@ export const approvalCatalog = defineCatalog('approval', VARIABLES, ENTRIES, {
       'request-unconfirmed': 'Access unknown',
     },
     approved: { news: 'Told to others', 'news-vote': 'A vote, told to others' },
+    'vote-ready': { 'vote-closable': 'Before everyone has voted' },
     rejected: { 'one-rejection': 'By one of several approvers' },
     outdated: {
       'request-outdated': 'To approvers',
@@ -486,7 +487,7 @@ export const approvalCatalog = defineCatalog('approval', VARIABLES, ENTRIES, {
     },
     approved: { undone: 'Undone', 'news-hidden': 'No longer shown to others' },
     cancelled: { restored: 'Page restored', archived: 'Approval archived', deleted: 'Approval deleted' },
-    'vote-ready': { 'vote-not-ready': 'No longer to close' },
+    'vote-ready': { 'closed-by-reader': 'After closing it', 'vote-not-ready': 'No longer to close' },
     'edit-waiting': { 'sent-for-approval': 'Sent for approval', 'edit-resolved': 'No action needed' },
     'question-colleague': {
       'question-answered': 'After answering',

@@ -28,6 +28,23 @@ export const NOTICE_ENTRIES = {
     body: '{{#tied}}{{tied}} are tied. Choose the winner{{/tied}}{{^tied}}All votes are in. Close the vote{{/tied}} under Approvals.',
     example: OPEN,
   },
+  'vote-closable': {
+    name: 'Enough people have voted',
+    reader: 'Moderator',
+    variables: [...COMMON, 'tied'],
+    label: 'Enough people have voted',
+    body: '{{#tied}}{{tied}} are tied. You can choose the winner{{/tied}}{{^tied}}You can close the vote{{/tied}} under Approvals, or wait for the others.',
+    example: OPEN,
+  },
+  'closed-by-reader': {
+    name: 'Vote closed by its moderator',
+    reader: 'Moderator',
+    variables: [...COMMON, 'result'],
+    label: 'You closed the vote',
+    body: '{{result}}',
+    only: 'slack',
+    example: { ...OPEN, values: { result: '“Tuesday” won. Votes: Tuesday 2, Thursday 1.' } },
+  },
   'vote-not-ready': {
     name: 'Vote no longer to close',
     reader: 'Moderator',

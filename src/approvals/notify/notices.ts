@@ -5,13 +5,15 @@ import { questionAt } from '../core/commands/questions';
 import type { Approval, Approver } from '../core/model';
 import { hasLostSeat } from '../core/steps/outsiders';
 import { actingRequester, isPortalRequest } from '../core/steps/stand-in';
-import { isUndecided } from '../core/steps/steps';
+import { isUndecided, roundOf } from '../core/steps/steps';
+import { isClosableEarly } from '../core/steps/vote';
 import { requesterAndPortalOwner } from '../core/turns/requester-turns';
 import type { ApprovalTurn, TurnTask } from '../core/turns/turn';
 import { approverIndex, eventSequence, isForwarded } from './keys';
 import { askedAgain, cannotCheck, contentChanged, editWaiting, notApproved, outdated } from './messages/edit-notices';
 import { actionFailed, approverNoAccess, cannotEdit, notDelivered, wrongMark } from './messages/failure';
 import { say, stepFacts } from './messages/message';
+import { voteClosable, voteTurn } from './messages/moderator';
 import {
   answer,
   changesRequested,
@@ -28,7 +30,6 @@ import {
   turnsRecalledBy,
   unavailable,
   unchecked,
-  voteTurn,
   withRestart,
 } from './messages/notice';
 import { closingEmail, seatTaken } from './messages/seat-notices';
@@ -136,6 +137,17 @@ const NOTICES = {
     end: (approval) => (notice) => rejectionReportedBy(approval, notice) === undefined,
     quotes: 'decisions',
     content: withStepName(oneRejection),
+  },
+  'vote-closable': {
+    label: 'a vote that its moderator can close',
+    isObsolete(approval, { step: index, recipient, round }) {
+      const step = approval.steps[index];
+      if (step === undefined || step.vote?.moderator !== recipient || roundOf(step) !== round) return true;
+      return !isClosableEarly(approval, step);
+    },
+    end: 'own-words',
+    hasDeadline: true,
+    content: withStepName(voteClosable),
   },
   'vote-turn': {
     label: 'a vote that waits for its moderator',

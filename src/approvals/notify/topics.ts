@@ -27,6 +27,7 @@ export const TOPICS = {
   [CLOSING_EMAIL]: { to: ['approver'] },
   'changes-requested': { to: REQUESTER_AND_EDITORS },
   'one-rejection': { to: CONTACT },
+  'vote-closable': { to: ['moderator'], isKept: true },
   'vote-turn': { to: ['moderator'], isKept: true },
   question: { to: REQUESTER_AND_EDITORS, isKept: true },
   'question-reminder': { to: REQUESTER_AND_EDITORS, isKept: true },

@@ -21,7 +21,7 @@ import { inScope } from '../core/scope';
 import type { RequesterChoices } from '../core/steps/chosen';
 import { quorumResultOf, seatsOnOpening } from '../core/steps/quorum';
 import { awayUntil } from '../core/steps/stand-in';
-import { groupsOf, toOpenStep } from '../core/steps/steps';
+import { exclusionReason, groupsOf, toOpenStep } from '../core/steps/steps';
 import type { Confinement } from '../definition/space/confinement';
 import { type RuleResult, rulePreviewText } from '../notify/words/rule';
 import { stepConditionText } from '../notify/words/step-condition';
@@ -100,8 +100,10 @@ export function createDryRun({
     if (step === undefined) return undefined;
     const condition = step.when && stepConditionText(step.when, state, step);
     const row = step.row && stepRowText(step.row, state);
-    const outline = { step, group, condition, row, delivery: step.delivery ?? approval.terms.delivery };
     const lookup = await approverLookup.lookUp(approval, index, state, listAgeMs);
+    const moderatorExclusion = moderatorExclusionIn(approval, step, lookup?.staffing);
+    const delivery = step.delivery ?? approval.terms.delivery;
+    const outline = { step, group, condition, row, delivery, moderatorExclusion };
     // A step whose people have yet to be chosen isn't stuck.
     const isUnchosen = step.asks.type === 'chosen' && step.approvers.length === 0;
     if (lookup === undefined || isUnchosen) return { ...outline, people: [], excluded: [], clock: lookup?.clock };
@@ -139,6 +141,14 @@ export function createDryRun({
     );
     return found.flat();
   }
+}
+
+/** Without a lookup, only the exclusions that the approval itself knows are found. */
+function moderatorExclusionIn(approval: Approval, step: Step, staffing?: Staffing): DryRunStep['moderatorExclusion'] {
+  const { vote, exclude } = step;
+  if (vote?.tie !== 'moderator' || vote.moderator === undefined) return undefined;
+  const { excluded, barred } = staffing ?? step;
+  return exclusionReason(approval, { exclude, excluded, barred }, vote.moderator);
 }
 
 type LoadApprovals = (subject: Subject) => Promise<readonly { readonly state: Approval }[]>;

@@ -33,6 +33,7 @@ import { COMMENT, OPTIONS, PERSON, REASON, SECOND_STEP } from '../notify/slack/a
 import { endsText } from '../notify/slack/buttons';
 import { fieldBlocks, namedInChanges, namedInFields } from '../notify/slack/fields';
 import type { ViewForSlack } from '../notify/slack/view';
+import { addedVoterNote } from '../notify/words/answer-notes';
 import {
   CONFIRM_TITLE,
   CONFIRM_VOTE_TITLE,
@@ -83,7 +84,7 @@ export async function renderDecisionForm(
       ...confirmationBlocks(approval, kind, change),
       ...overruleWarningBlocks(approval, step, kind),
       ...context([...facts, ...factsForDelegate, ...dueFacts(approval, step)]),
-      ...(kind === 'vote' && step.vote !== undefined ? [optionInput(step.vote, isSingleChoice(seat))] : []),
+      ...(kind === 'vote' ? voteBlocks(seat, by) : []),
       {
         ...commentInput(COMMENT_LABEL[kind], needsComment(step, kind)),
         hint: isForCustomer(approval, kind) ? plain(customerHint, 2_000) : undefined,
@@ -122,6 +123,13 @@ const isSingleChoice = ({ step, approver }: Seat) => step.vote?.choice === 'sing
 
 /** Slack allows at most ten radio buttons or checkboxes. With more options than that, a menu is used instead. */
 const MAX_BOXES = 10;
+
+function voteBlocks(seat: Seat, by: PersonId): KnownBlock[] {
+  const { vote } = seat.step;
+  if (vote === undefined) return [];
+  const note = addedVoterNote(seat, by);
+  return [...context(note === undefined ? [] : [plain(note, 300)]), optionInput(vote, isSingleChoice(seat))];
+}
 
 function optionInput(vote: Vote, single: boolean): InputBlock {
   const element = { type: elementOf(vote, single), action_id: OPTIONS, options: vote.options.map(toOption) };

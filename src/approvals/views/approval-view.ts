@@ -33,6 +33,7 @@ import { missingNote } from '../notify/words/conditions';
 import { dueDateOf } from '../notify/words/due';
 import { byRuleText } from '../notify/words/rule';
 import { basisText, closingReason, shownTally } from '../notify/words/status';
+import { uncountedVotesText } from '../notify/words/vote-result';
 import { missingPeopleText } from '../notify/words/wait-state';
 import { toCardView, toRemarkViews } from './card-view';
 import type { AllowedActionsView, ApprovalView, ApproverView, DecisionView, QuestionView, StepView } from './contract';
@@ -330,6 +331,7 @@ export function toVoteView(step: Step, context?: Pick<StepContext, 'awayUntil'>)
     moderatorAway:
       vote.moderator && step.status === 'open' ? toAwayView(context?.awayUntil(vote.moderator, step)) : undefined,
     tie: tieText(vote.tie),
+    uncounted: uncountedVotesText(step),
   };
 }
 

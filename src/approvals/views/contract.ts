@@ -116,6 +116,8 @@ export type StepView = {
     moderatorAway?: ApproverView['away'];
     /** Describes what happens after a tie. */
     tie: string;
+    /** Says which votes the counts leave out. */
+    uncounted?: string;
   };
   /** When the step opened. Set only while it is open. */
   openedAt?: number;
@@ -166,6 +168,8 @@ export type AllowedActionsView = {
   remind: readonly number[];
   reassign: readonly { step: number; from: string }[];
   addTo: readonly number[];
+  /** For each vote among `addTo` in which a person whom the viewer adds gets no full vote, a sentence that says so. */
+  addedVoteNotes?: readonly { step: number; text: string }[];
   /** Removing and moving the due date are only for Jira admins, and for the requester of a direct request. */
   remove?: readonly { step: number; from: string }[];
   /** Set if the viewer would remove as a Jira admin. */

@@ -11,7 +11,7 @@ import { needsPeople } from '../core/steps/chosen';
 import { isNamingProblem, type NamingProblem } from '../core/steps/naming-problems';
 import { rowLabelOf } from '../core/table/labels';
 import { lacksRow } from '../core/table/rows';
-import { excludedText, stuckText } from '../core/words';
+import { excludedText, stuckText, tieWarningText } from '../core/words';
 import type { DeliveryPreview, PreviewDelivery } from './delivery-preview';
 import type { DryRunView } from './editor-contract';
 import { asksText, quorumText, refusedText, toAwayView } from './words';
@@ -105,7 +105,7 @@ const peopleOf = (steps: readonly DryRunStep[]): readonly PersonId[] => [
 ];
 
 function toDryStepView(
-  { step, group, condition, row, people, cannotOpen = [], excluded, problem, clock }: DryRunStep,
+  { step, group, condition, row, people, cannotOpen = [], excluded, problem, moderatorExclusion, clock }: DryRunStep,
   { where, to }: DeliveryPreview,
   subject: Subject,
 ): DryRunView['steps'][number] {
@@ -132,6 +132,7 @@ function toDryStepView(
     })),
     excluded: excluded.map((person) => ({ id: person.id, because: excludedText(person) })),
     problem: problem && dryRunProblemText(problem, step),
+    tieWarning: moderatorExclusion && tieWarningText(moderatorExclusion),
     dueAt: clock?.dueAt,
     reminders: clock?.remindAt ?? [],
     escalations: clock?.escalations ?? [],

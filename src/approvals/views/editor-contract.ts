@@ -126,6 +126,8 @@ export type DryRunView = {
     excluded: readonly { id: string; because: string }[];
     /** Explains why the step would be stuck. */
     problem?: string;
+    /** Says that the moderator of the step's vote couldn't break a tie. */
+    tieWarning?: string;
     /** The due date if the step opened now. */
     dueAt?: number;
     reminders: readonly number[];

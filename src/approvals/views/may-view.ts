@@ -3,6 +3,7 @@ import { isSameJson } from '../../base/shared/same-json';
 import { undoableUntil } from '../core/approval';
 import { JIRA_ADMIN, may } from '../core/authority';
 import type { ApprovalCommand } from '../core/command';
+import { addsToQuorum } from '../core/commands/manage-approvers';
 import { seenOf } from '../core/content/seen';
 import { isForCustomer } from '../core/customer';
 import type { Approval, CommandCaller, Step } from '../core/model';
@@ -12,6 +13,7 @@ import { reassignableIn } from '../core/steps/vacancies';
 import { resultOf } from '../core/steps/vote';
 import { cardOf } from '../notify/card';
 import { FIXES, type Fix } from '../notify/words/advice';
+import { addedVoteText } from '../notify/words/vote-result';
 import { toDecideView } from './card-view';
 import type { AllowedActionsView, TiedOption } from './contract';
 
@@ -49,7 +51,7 @@ export function allowedActionsOf(approval: Approval, by: CommandCaller, at: Inst
     remove: remove.length === 0 ? undefined : remove,
     removalNeedsReason: removesOnlyAsAdmin || undefined,
     moveDueDate: accepts({ type: 'move-due-date', by, due: LATER_DATE }) || undefined,
-    addTo: stepsAccepting((step) => ({ type: 'add-approver', by, step, who: ANYONE, ...VALID_INPUT })),
+    ...addView(approval, by, accepts),
     askByAddress: steps.some(({ index }) =>
       accepts({ type: 'add-approver', by, step: index, who: EXTERNAL_PLACEHOLDER, ...VALID_INPUT }),
     ),
@@ -112,6 +114,29 @@ function withdrawView(approval: Approval, { id }: CommandCaller, at: Instant): P
   const { step, index, decision } = newest;
   const until = 'closedAt' in step ? { until: undoableUntil(approval, decision) } : {};
   return { withdraw: { step: index, ...until } };
+}
+
+function addView(
+  approval: Approval,
+  by: CommandCaller,
+  accepts: CommandPredicate,
+): Pick<AllowedActionsView, 'addTo' | 'addedVoteNotes'> {
+  const additions = approval.steps
+    .map((step, index) => ({
+      step,
+      command: { type: 'add-approver', by, step: index, who: ANYONE, ...VALID_INPUT } as const,
+    }))
+    .filter(({ command }) => accepts(command));
+  const notes = additions
+    .filter(({ step, command }) => step.vote !== undefined && !addsToQuorum(approval, command))
+    .map(({ step, command }) => ({
+      step: command.step,
+      text: `Because you’re a voter yourself, ${addedVoteText(step, 'their')}.`,
+    }));
+  return {
+    addTo: additions.map(({ command }) => command.step),
+    addedVoteNotes: notes.length === 0 ? undefined : notes,
+  };
 }
 
 function closeVoteView(

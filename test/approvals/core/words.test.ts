@@ -17,7 +17,7 @@ it.each<[DeadlockReason, string]>([
     'too few people left to decide it. An admin can add or replace an approver, or someone can undo their decision.',
   ],
   ['tie', 'options with the same number of votes. An admin can add an approver, or someone can undo their vote.'],
-  ['no-moderator', 'a moderator without an active account, or who must not choose. An admin can close the vote.'],
+  ['no-moderator', 'no moderator who can decide the vote. An admin can close the vote.'],
 ])('stuckText names the reason and the remedy: %s', (reason, text) => {
   expect(stuckText('Step Leads', reason, [])).toBe(`Step Leads has ${text}`);
 });

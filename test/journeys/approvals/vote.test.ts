@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import type { DryRunView } from '../../../src/app/contract';
 import { wordsOf } from '../../support/slack-reading';
-import { openStory, PEOPLE, step } from '../../support/story';
+import { accepted, openStory, PEOPLE, SHOP_1, step } from '../../support/story';
 
 it('approves with the option that gets the most votes', async () => {
   const story = await openStory();
@@ -46,4 +47,30 @@ it('asks the moderator, and no one else, to choose between tied options', async 
   expect(await story.own('approvals/done', 'cleo')).toMatchObject({
     value: { rows: [{ decision: { kind: 'break-tie' } }] },
   });
+});
+
+const OFFSITE = { options: [{ name: 'Lisbon' }, { name: 'Oslo' }], tie: 'moderator', moderator: PEOPLE.cleo.accountId };
+
+it('tells the moderator once that enough people have voted, and goes on waiting for the others', async () => {
+  const story = await openStory();
+  await story.define('Offsite', [step(['ada', 'ben', 'dev'], { vote: OFFSITE, quorum: { type: 'any' } })]);
+  await story.start('Offsite');
+  expect(story.messages('cleo')).toEqual([]);
+
+  await story.decide('ben', 'vote', { options: [0] });
+  expect(wordsOf(story.message('cleo'))).toContain('You can close the vote');
+  await story.decide('ada', 'vote', { options: [1] });
+
+  expect(story.messages('cleo').map(wordsOf)).toEqual([expect.stringContaining('“Lisbon” and “Oslo” are tied')]);
+  expect(await story.inbox('dev')).toMatchObject([{ task: { type: 'decide' } }]);
+});
+
+it('warns a moderator who requests her own vote that she can’t break a tie', async () => {
+  const story = await openStory();
+  const definitionId = await story.define('Offsite', [step(['ben', 'dev'], { vote: OFFSITE, exclude: ['requester'] })]);
+  const warningFor = async (by: 'ada' | 'cleo') =>
+    accepted(await story.at<DryRunView>(SHOP_1, 'approvals/preview', by, { definitionId })).steps[0]?.tieWarning;
+
+  expect(await warningFor('cleo')).toContain('can’t break a tie in your own request');
+  expect(await warningFor('ada')).toBeUndefined();
 });

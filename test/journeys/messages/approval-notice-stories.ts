@@ -62,6 +62,27 @@ const ENDINGS: Partial<Record<Topic, Endings>> = {
     },
     { 'the rejection is undone': (policy) => policy.call('ben', 'approvals/withdraw') },
   ),
+  'vote-closable': endingsOf(
+    {
+      who: 'ana',
+      label: 'Enough people have voted',
+      options: {
+        step: {
+          asks: asking('ben', 'eva'),
+          quorum: { type: 'any' },
+          vote: { options: [{ name: 'Yes' }, { name: 'No' }], moderator: accountId('ana') },
+          allow: {},
+        },
+      },
+      begin: [(policy) => policy.decide('ben', 'vote', { options: [0] })],
+    },
+    {
+      'the vote is undone': (policy) => policy.call('ben', 'approvals/withdraw'),
+      'the last person votes': (policy) => policy.decide('eva', 'vote', { options: [0] }),
+      'the page is edited': edit,
+      'she closes it': (policy) => policy.act('ana', 'close-vote', { step: 0 }),
+    },
+  ),
   'question-reminder': endingsOf(
     {
       who: 'rita',

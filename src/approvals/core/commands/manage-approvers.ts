@@ -129,6 +129,18 @@ function withChangedApprovers(
 }
 
 /**
+ * An admin who is also an approver adds a person to the quorum only if the step has an empty seat or is stuck.
+ * Otherwise, they could create a majority for their own view.
+ */
+export function addsToQuorum(approval: Approval, command: CommandOf<'add-approver'>): boolean {
+  const step = approval.steps[command.step];
+  const giver = giverRoleOf(approval, command);
+  if (step?.status !== 'open' || !giver.ok || giver.value === 'approver') return false;
+  const isApprover = currentApprovers(step).some(({ id }) => id === command.by.id);
+  return !isApprover || hasEmptySeat(step) || step.deadlock !== undefined;
+}
+
+/**
  * Adds a person to an open step. If an admin or the requester adds them, they join the quorum. If an approver does,
  * they are `onTop`: their decision is required in addition to the quorum, and doesn't count toward it.
  */
@@ -146,10 +158,7 @@ export function addApprover(
   const refusal = refusalOfChoice(approval, step, { who, active, reason });
   if (refusal !== undefined) return err(refusal);
 
-  // An admin who is also an approver adds a person to the quorum only if the step has an empty seat or is stuck.
-  // Otherwise, they could create a majority for their own view.
-  const isApprover = currentApprovers(step).some(({ id }) => id === by.id);
-  const joinsQuorum = giver.value !== 'approver' && (!isApprover || hasEmptySeat(step) || step.deadlock !== undefined);
+  const joinsQuorum = addsToQuorum(approval, command);
   const onTop = joinsQuorum ? undefined : true;
   const seatFields = {
     added: 'by-hand',

@@ -1,9 +1,9 @@
 import type { AccountId, Instant, PersonId } from '../../../base/shared/brand';
 import type { Vote } from '../definition';
 import type { Approval, Approver, Step } from '../model';
-import { extraApproversResult } from './quorum';
+import { extraApproversResult, quorumResultOf } from './quorum';
 import { standInsFor } from './stand-in';
-import { currentApprovers, isUndecided } from './steps';
+import { currentApprovers, exclusionReason, isConsent, isUndecided } from './steps';
 
 /** `tie`: the caller rejects, asks the moderator or reports a deadlock, depending on the tie rule. */
 export type VoteResult =
@@ -23,6 +23,12 @@ export function countVotes(vote: Vote, approvers: readonly Approver[]): readonly
       (rejects ? voters : fullVoters).filter(({ decision }) => chosenBy(decision).has(option)).length,
   );
 }
+
+/** How many of the people whom approvers have added chose an option for which their vote doesn't count. */
+export const countUncountedVoters = (step: Pick<Step, 'vote' | 'approvers'>): number =>
+  currentApprovers(step).filter(
+    ({ onTop, decision }) => onTop && decision?.kind === 'vote' && isConsent(step, decision),
+  ).length;
 
 export function resultOf(vote: Vote, approvers: readonly Approver[]): VoteResult {
   const votes = countVotes(vote, approvers);
@@ -68,6 +74,20 @@ export function awaitsModerator({ outdatedAt }: Approval, step: Step): boolean {
     return false;
   if (hasUnbreakableTie(step)) return false;
   return resultOf(vote, approvers).type !== 'none' && !currentApprovers(step).some(isUndecided);
+}
+
+/**
+ * Whether enough people have voted, so that the moderator can close the vote although others have yet to vote. That is
+ * no turn: the step still waits for those voters, and reminds only them.
+ */
+export function isClosableEarly(approval: Approval, step: Step): boolean {
+  const { vote } = step;
+  if (step.status !== 'open' || vote?.moderator === undefined || step.deadlock !== undefined) return false;
+  if (approval.outdatedAt !== undefined || approval.unreadable !== undefined) return false;
+  if (!currentApprovers(step).some(isUndecided) || quorumResultOf(step) !== 'approved') return false;
+  if (hasUnbreakableTie(step)) return false;
+  const needsChoice = vote.tie === 'moderator' && tiedIn(step) !== undefined;
+  return !needsChoice || exclusionReason(approval, step, vote.moderator) === undefined;
 }
 
 /** The approvers who haven't decided, or the moderator once it is their turn. */

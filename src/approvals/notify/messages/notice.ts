@@ -17,7 +17,7 @@ import { currentDecisionsOf } from '../../core/steps/decisions';
 import { type RemarkRef, remarksOfPastRounds } from '../../core/steps/remarks';
 import type { ApproverAbsence } from '../../core/steps/stand-in';
 import { changeRequestIn } from '../../core/steps/steps';
-import { awaitedIn, awaitsModerator } from '../../core/steps/vote';
+import { awaitedIn } from '../../core/steps/vote';
 import { isRespondingEditor, respondingEditorsOf } from '../../core/turns/edit-state';
 import { lastCheckOf } from '../../core/turns/passing-on';
 import type { ApprovalTurn, TurnTask } from '../../core/turns/turn';
@@ -35,7 +35,7 @@ import { NOT_RENEWED, obstacleText } from '../words/renewal';
 import { itemOf } from '../words/status';
 import { type ApprovalMessage, definitionFact, listPhrase, type MessageSource, namesFor, say } from './message';
 import { waitsOnlyForAnswers, withOpenQuestions } from './open-questions';
-import { outcomeMessage, stepResult, tiedOptionNames } from './outcome';
+import { outcomeMessage } from './outcome';
 
 /**
  * Notices whose text depends on the state of the approval. `../notices.ts` lists all notices.
@@ -221,14 +221,6 @@ function customerNotes({ approval, row }: MessageSource, isPublic: boolean | und
   return [
     [isPublic ? 'Baton asked the customer in the portal, and had no response yet.' : 'The customer wasn’t told.'],
   ];
-}
-
-/** Asks the moderator to close the vote, for as long as that is their turn. */
-export function voteTurn(source: MessageSource, step: Step): ApprovalMessage {
-  const { recipient } = source.row;
-  const isReadersTurn = awaitsModerator(source.approval, step) && step.vote?.moderator === recipient;
-  if (!isReadersTurn) return say(source, 'vote-not-ready', { result: stepResult(step, recipient) });
-  return say(source, 'vote-ready', { tied: step.vote?.tie === 'moderator' ? tiedOptionNames(step) : [] });
 }
 
 /** Tells an approver that another person (`enteredBy`) has named delegates for them. */

@@ -21,6 +21,7 @@ import { hadEditedText } from '../words/had-edited';
 import { byRuleText } from '../words/rule';
 import { sectionsSinceRequest } from '../words/sections';
 import { BY_RULE, closingReason, itemOf } from '../words/status';
+import { uncountedVotesText } from '../words/vote-result';
 import {
   type ApprovalMessage,
   byName,
@@ -295,7 +296,8 @@ export function stepResult(step: Step, reader?: PersonId): Phrase {
   }
   if (step.status !== 'approved' && step.status !== 'rejected') return [];
   if (step.vote !== undefined && step.winner !== undefined) {
-    return phrase`${winnerSentence(step, step.vote, reader)} Votes: ${tallyOf(step, step.vote)}.`;
+    const uncounted = uncountedVotesText(step);
+    return phrase`${winnerSentence(step, step.vote, reader)} Votes: ${tallyOf(step, step.vote)}.${uncounted ? ` ${uncounted}` : ''}`;
   }
   return resultWithoutWinner(step, reader);
 }

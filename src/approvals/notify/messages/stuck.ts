@@ -25,7 +25,14 @@ import {
   remedyText,
   vetoRemedyText,
 } from '../../core/words';
-import { adviceOnFix, askToRequestAgain, availableVouchers, fixerOf, fixOfStuckStep } from '../words/advice';
+import {
+  adviceOnFix,
+  askToRequestAgain,
+  availableVouchers,
+  fixerOf,
+  fixOfStuckStep,
+  whichAdminToAsk,
+} from '../words/advice';
 import { sectionsToVouchFor } from '../words/sections';
 import { itemOf } from '../words/status';
 import { type ApprovalMessage, type MessageSource, namesFor, say } from './message';
@@ -94,6 +101,9 @@ function adviceNotes({ approval, row }: MessageSource, step: Step): readonly Phr
   if (row.hidden || step.status !== 'open' || step.deadlock === undefined) return [];
   const vouchers = availableVouchers(approval, step);
   if (vouchers.length > 0) return [askToRequestAgain(vouchers)];
+  // No role lets an excluded moderator break the tie.
+  if (step.deadlock.reason === 'no-moderator' && row.recipient && row.recipient === step.vote?.moderator)
+    return [whichAdminToAsk(approval, row.recipient) ?? ['If you’re an admin yourself, ask another one.']];
   const advice = adviceOnFix(approval, row.recipient, fixOfStuckStep(approval, step, step.deadlock.reason));
   return advice === undefined ? [] : [advice];
 }
@@ -121,7 +131,22 @@ function whyNoOneIsAsked(step: Step): string {
   return step.asks.type === 'field' ? emptyFieldText(step.asks.field.name) : 'no approvers';
 }
 
-function deadlockText({ approval }: MessageSource, step: Step, reason: DeadlockReason): Phrase {
+/** A reader whose access isn't confirmed is told no name. */
+function moderatorProblem({ approval, row }: MessageSource, step: Step): Phrase {
+  const moderator = step.vote?.moderator;
+  const because = moderator && exclusionReason(approval, step, moderator);
+  if (moderator === undefined || !because || row.hidden) return ['The moderator couldn’t decide the vote.'];
+  if (because === 'inactive') return phrase`The moderator, ${{ person: moderator }}, was deactivated.`;
+  const why = EXCLUDED[shownReason(approval, moderator, because)];
+  const cause =
+    moderator === row.recipient
+      ? `You couldn’t break the tie as the moderator, because ${why.replace(/^they/, 'you')}.`
+      : phrase`The moderator, ${{ person: moderator }}, couldn’t break the tie, because ${why}.`;
+  return phrase`${quoted(tiedOptionNames(step))} were tied. ${cause}`;
+}
+
+function deadlockText(source: MessageSource, step: Step, reason: DeadlockReason): Phrase {
+  const { approval } = source;
   const name = stepLabel(step.name);
   const isOnlyStep = approval.steps.length === 1;
   const subject = isOnlyStep ? 'The request' : `Step ${name}`;
@@ -142,7 +167,7 @@ function deadlockText({ approval }: MessageSource, step: Step, reason: DeadlockR
     case 'tie':
       return phrase`${quoted(tiedOptionNames(step))} were tied.`;
     case 'no-moderator':
-      return ['The moderator was deactivated or couldn’t decide on their own work.'];
+      return moderatorProblem(source, step);
     case 'group-hidden':
     case 'role-hidden':
     case 'list-incomplete':

@@ -17,6 +17,7 @@ import { remindersOf } from './reminders';
 import { planReplies } from './replies';
 import { returnUpdates } from './returns';
 import {
+  closableVoteNotices,
   deciderUpdates,
   earlierRequestsOf,
   reminderAndModeratorUpdates,
@@ -71,6 +72,7 @@ export function plan(
       ...(isAfterOutcome ? [] : markForBatching(approval, [...renewalEvents, ...bulkEvents], requests)),
       ...planReplies(approval, events),
       ...remindersAndNotices,
+      ...changedSteps.flatMap((index) => closableVoteNotices(approval, index)),
       ...markForBatching(approval, events, turnNotices.created),
       ...editNotices.flatMap(({ created }) => created),
       ...subjectUpdates(approval, plainEvents),

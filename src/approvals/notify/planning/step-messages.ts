@@ -6,8 +6,8 @@ import type { ApprovalEvent } from '../../core/event';
 import type { Approval, Step } from '../../core/model';
 import { decisionOf } from '../../core/steps/seat';
 import { readersOf, roundOf } from '../../core/steps/steps';
-import { lastAnswerIn } from '../../core/steps/vote';
-import { moderatorReminderKey, voteTurnKey } from '../keys';
+import { isClosableEarly, lastAnswerIn } from '../../core/steps/vote';
+import { moderatorReminderKey, voteClosableKey, voteTurnKey } from '../keys';
 import { isOpened, mayChangeHeading, opensOrCloses, startsNewRound, stepsChangedBy } from './event-rules';
 import { olderReminders, recentReminders } from './reminder-rounds';
 import { sentRounds } from './replies';
@@ -130,20 +130,34 @@ export function reminderAndModeratorUpdates(
 
   const reminders = sentReminders({ step, index });
   const moderator = step.vote?.moderator;
-  if (moderator === undefined || !stepEvents.some((event) => mayChangeModeratorTurn(event))) return reminders;
+  if (moderator === undefined) return reminders;
 
-  // A moderator's turn is identified by the sequence number of the vote's last answer.
-  const endedTurns = stepEvents.flatMap((event) => moderatorTurnsEndedBy(event));
-  const turns = [...new Set([...endedTurns, lastAnswerIn(step)])];
   // A replacement isn't in `stepEvents` if the step is no longer open.
   const replacedPeople = events.flatMap((event) =>
     event.type === 'person.replaced' && event.steps.includes(index) ? [event.from] : [],
   );
-  const notices = [moderator, ...replacedPeople].flatMap((recipient) => [
+  const moderators = [moderator, ...replacedPeople];
+  // The notice that enough people have voted names a tie, so any vote can change it.
+  const closable = moderators.flatMap((recipient) =>
+    range(0, roundOf(step)).map((round) => voteClosableKey({ step: index, recipient, round })),
+  );
+  if (!stepEvents.some((event) => mayChangeModeratorTurn(event))) return [...reminders, ...closable];
+
+  // A moderator's turn is identified by the sequence number of the vote's last answer.
+  const endedTurns = stepEvents.flatMap((event) => moderatorTurnsEndedBy(event));
+  const turns = [...new Set([...endedTurns, lastAnswerIn(step)])];
+  const notices = moderators.flatMap((recipient) => [
     ...turns.map((lastAnswer) => voteTurnKey({ step: index, recipient, lastAnswer })),
     ...recentReminders(step).map((number) => moderatorReminderKey({ step: index, recipient, number })),
   ]);
-  return [...reminders, ...notices];
+  return [...reminders, ...closable, ...notices];
+}
+
+/** Tells the moderator that enough people have voted. Later votes plan the same key, and so send nothing more. */
+export function closableVoteNotices(approval: Approval, index: number): readonly PlannedNotification[] {
+  const step = approval.steps[index];
+  if (step === undefined || !isClosableEarly(approval, step)) return [];
+  return [voteClosableKey({ step: index, recipient: step.vote?.moderator, round: roundOf(step) })];
 }
 
 function moderatorTurnsEndedBy(event: ApprovalEvent): readonly number[] {

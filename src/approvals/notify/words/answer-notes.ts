@@ -9,6 +9,7 @@ import type { Seat } from '../../core/steps/seat';
 import { currentApprovers, isUndecided } from '../../core/steps/steps';
 import { duePhrase } from './due';
 import { itemOf } from './status';
+import { addedVoteText } from './vote-result';
 
 /**
  * Tells a person who is asked what their answer, or their silence, counts for. Every surface that asks takes these
@@ -36,7 +37,9 @@ export function answerNotes(
   // Only people who can open the subject learn who edited it.
   const namesEditor = approver.isEditor && !options.isHidden && !options.isOutside;
   const item = itemOf(approval.subject);
-  const notes = namesEditor ? [phrase`${principal ?? 'You'} edited this ${item}, so ${editorLimit(step)}.`] : [];
+  const editorNotes = namesEditor ? [phrase`${principal ?? 'You'} edited this ${item}, so ${editorLimit(step)}.`] : [];
+  const addedNote = addedVoterNote(seat, reader);
+  const notes = addedNote === undefined ? editorNotes : [...editorNotes, [addedNote]];
 
   const due = silenceDeadline(approval, step, options);
   if (due === undefined) return notes;
@@ -44,6 +47,13 @@ export function answerNotes(
   if (standingObjectionIn(step) !== undefined) return options.isEmail ? notes : [...notes, expiryNote(step, due)];
   const silence = principal ? phrase`neither you nor ${principal} ${verbOf(step)}s` : `you don’t ${verbOf(step)}`;
   return [...notes, phrase`If ${silence} by ${due}, ${effectForSeat(approval, seat, options)}.`];
+}
+
+/** Undefined unless an approver has added the seat to a vote. */
+export function addedVoterNote({ step, approver }: Seat, reader: PersonId): string | undefined {
+  if (!approver.onTop || step.vote === undefined) return undefined;
+  const added = approver.id === reader ? 'you' : 'the person for whom you vote';
+  return `An approver added ${added}, so ${addedVoteText(step, 'your')}.`;
 }
 
 /** For a channel, which has many readers and isn't told who edited. */

@@ -1,11 +1,11 @@
 import type { PersonId } from '../../../base/shared/brand';
-import { list } from '../../../base/shared/format';
+import { list, plural } from '../../../base/shared/format';
 import type { TextWithPeople } from '../../../base/shared/text/with-people';
 import type { Vote } from '../../core/definition';
 import type { ClosedStep, Step } from '../../core/model';
-import { closingModeratorOf, tiedIn } from '../../core/steps/vote';
+import { closingModeratorOf, countUncountedVoters, tiedIn } from '../../core/steps/vote';
 
-/** How a vote ended, as the history and All approvals say it. The texts have no final period. */
+/** How a vote ended, as the history and All approvals say it, and which votes its tally leaves out. */
 
 type VoteEnd = Pick<ClosedStep, 'status' | 'winner' | 'because'> & {
   readonly tied?: readonly number[];
@@ -13,7 +13,7 @@ type VoteEnd = Pick<ClosedStep, 'status' | 'winner' | 'because'> & {
   readonly by?: PersonId;
 };
 
-/** `where` names the step, as in ` in “Venue”`, or is empty. */
+/** Has no final period. `where` names the step, as in ` in “Venue”`, or is empty. */
 export function voteEndText(vote: Vote, { status, winner, because, tied, by }: VoteEnd, where: string): TextWithPeople {
   const named = (options: readonly number[]) => list(options.map((option) => `“${vote.options[option]?.name}”`));
   const rejects = status === 'rejected' ? ', which counts as a rejection' : '';
@@ -32,6 +32,25 @@ export function voteEndText(vote: Vote, { status, winner, because, tied, by }: V
 }
 
 const CLOSERS = { moderator: 'The moderator', admin: 'An admin' };
+
+/** Explains why a tally has fewer votes than there are voters. Undefined if no added voter is the cause. */
+export function uncountedVotesText(step: Pick<Step, 'vote' | 'approvers'>): string | undefined {
+  const count = countUncountedVoters(step);
+  if (count === 0) return undefined;
+  const votes = plural(count, 'The vote of # person', 'The votes of # people');
+  const [counts, isnt] = count === 1 ? ['counts', 'isn’t'] : ['count', 'aren’t'];
+  const limit = hasRejectingOption(step) ? `${counts} only for an option that rejects` : `${isnt} counted`;
+  return `${votes} whom an approver added ${limit}.`;
+}
+
+/** What the vote of a person whom an approver has added counts for. `whose` is "your" or "their". */
+export const addedVoteText = (step: Pick<Step, 'vote'>, whose: string): string =>
+  hasRejectingOption(step)
+    ? `${whose} vote counts only for an option that rejects`
+    : `${whose} vote is needed, but counts for none of the options`;
+
+const hasRejectingOption = ({ vote }: Pick<Step, 'vote'>): boolean =>
+  vote?.options.some(({ rejects }) => rejects) === true;
 
 /** One text for each step that a vote has decided. */
 export const voteResultsOf = (steps: readonly Step[]): readonly TextWithPeople[] =>

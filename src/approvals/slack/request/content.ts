@@ -13,6 +13,7 @@ import { currentApprovers } from '../../core/steps/steps';
 import { indexesByDefinedStep } from '../../core/table/rows';
 import { newestFirst } from '../../core/verdict/order';
 import { openAmong } from '../../core/verdict/verdict';
+import { tieWarningText } from '../../core/words';
 import { NO_ONE_ASKED } from '../../notify/words/rule';
 import { BY_RULE } from '../../notify/words/status';
 import { stepConditionWithoutValues } from '../../notify/words/step-condition';
@@ -106,9 +107,11 @@ async function describePlan(
     const indexes = indexesByStep[position] ?? [];
     const previews = indexes.flatMap((index) => steps[index] ?? []);
     const asked = previews.filter((each) => each.step.status !== 'left-out').map((each) => askedText(each, nameOf));
+    const { moderatorExclusion } = previews.find((each) => each.step.status !== 'left-out') ?? {};
     const lines = [
       ...(isChosen ? [`${youChoose}${dueText(step, definition.terms.calendar)}`] : asked),
       ...indexes.map((index) => absences.get(index)),
+      moderatorExclusion && tieWarningText(moderatorExclusion),
       withNames(previews[0]?.condition ?? '', nameOf),
     ];
     return { name: step.name, isChosen, text: lines.filter(Boolean).join('\n') || 'Skipped for now.' };

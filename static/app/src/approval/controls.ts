@@ -7,7 +7,15 @@ import { approvalTexts as texts } from '../texts/approval';
 import type { MenuItem } from '../ui/menu';
 import { type AppliedChange, type ApprovalMutation, useApprovalMutation } from './change';
 import { isEdited, NO_EDITS_SEEN, type SeenContent } from './seen';
-import { type ApproverTurn, canApproveAtOnce, fieldsOf, findTurn, type ShownDecisionKind, taskNotes } from './turns';
+import {
+  type ApproverTurn,
+  answerNotesOf,
+  canApproveAtOnce,
+  fieldsOf,
+  findTurn,
+  type ShownDecisionKind,
+  taskNotes,
+} from './turns';
 
 export type Control = MenuItem & { name: keyof typeof texts.buttons };
 
@@ -57,7 +65,8 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
         { call: 'approvals/decide', approvalId, step, decision: 'approve', seen: seen.of(turn) },
         { onSuccess: (answer) => isEdited(answer) && seen.renew(turn) },
       );
-    const notes = [...fieldsOf(turn, people.nameOf), ...taskNotes(task, people.nameOf)];
+    const voteNotes = task.vote === undefined ? [] : answerNotesOf(task, people.nameOf);
+    const notes = [...fieldsOf(turn, people.nameOf), ...taskNotes(task, people.nameOf), ...voteNotes];
     const ask = (kind: ShownDecisionKind) => (): void => {
       const key = `${approvalId} ${step} ${kind}`;
       const draft = drafts.current.get(key) ?? '';

@@ -35,6 +35,7 @@ export function ApproverDialog({ type, approval, close }: DialogProps<'approver'
   const [wasSubmitted, setSubmitted] = useState(false);
   const mutation = useApprovalMutation(close);
   const seat = seats[index];
+  const addedVoteNote = type === 'add-approver' && may.addedVoteNotes?.find(({ step }) => step === seat?.step);
   const isConfirming = refusalAt(mutation.data, 'asksFirst') !== undefined;
   const unlessGiven = (value: unknown, error: string): string | undefined =>
     wasSubmitted && !value ? error : undefined;
@@ -84,6 +85,7 @@ export function ApproverDialog({ type, approval, close }: DialogProps<'approver'
           }}
         />
       )}
+      {addedVoteNote && <p className="field">{addedVoteNote.text}</p>}
       <TextAreaField
         label={texts.reason}
         hint={texts.approver.reasonHint}

@@ -132,6 +132,7 @@ export const definitionTexts = {
       sentence: (rules: readonly string[]) => `Unless a step says otherwise, ${list(rules)}.`,
       exclude: 'the requester can’t approve',
       requestChanges: 'approvers can request changes',
+      requestChangesUnlessVote: 'approvers can request changes except in a vote',
       comment: 'rejecting needs a comment',
     },
     noChanges: {

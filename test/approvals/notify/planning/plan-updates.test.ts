@@ -204,7 +204,7 @@ describe('a vote with a moderator', () => {
     const [turn] = turns(...all);
     const { next, last } = lastOf(election, ...all, voteClosing(DEV));
 
-    expect(plan(next, last).updated).toEqual([turn]);
+    expect(plan(next, last).updated).toEqual([{ ...turn, topic: 'vote-closable', round: 0 }, turn]);
   });
 });
 

@@ -1,13 +1,11 @@
 import type { Answer, ApprovalList, ApprovalRow } from '../../../../../src/app/contract';
-import { csvTime } from '../../../../../src/base/shared/text/csv';
 import { ask, type Input, load, loadContext } from '../../api';
 import { type Exported, type ExportProgress, saveCsv } from '../../lists/export';
-import { loadPeople, type PeopleNames } from '../../people/people';
+import { loadPeople } from '../../people/people';
 import { allApprovalsTexts as texts } from '../../texts/all-approvals';
-import { headingTexts } from '../../texts/heading';
 import { type ListChoices, toListInput } from '../address';
-import { deciderLines, shownValueLines, voteLines } from './evidence-text';
-import { detailsOf, peopleIn, stateOf } from './row-text';
+import { cellsOf } from './csv-cells';
+import { peopleIn } from './row-text';
 
 /** Downloads the rows that match the filters. */
 export function exportRows(choices: ListChoices, progress: ExportProgress): Promise<Exported> {
@@ -46,35 +44,4 @@ export function createRowSource(filters: Input<'all/approvals'>): RowSource {
       return [texts.csv.columns, ...rows.map((row) => cellsOf(row, people, siteUrl))];
     },
   };
-}
-
-function cellsOf(row: ApprovalRow, people: Pick<PeopleNames, 'nameOf'>, siteUrl: string): readonly string[] {
-  const { subject, open, closed, evidence } = row;
-  const named = (ids: readonly string[] = []) => ids.map(people.nameOf).join(', ');
-  return [
-    subject.key,
-    subject.title,
-    row.space.replace(/^\w+:/, ''),
-    row.definition.name,
-    people.nameOf(row.requester),
-    // With `finalAt`, the label would have a local time.
-    stateOf({ ...row, finalAt: undefined }).label,
-    detailsOf(row, people),
-    open?.steps.map(({ name }) => name).join(', ') ?? '',
-    named(open?.waitingFor),
-    csvTime(row.startedAt),
-    csvTime(open?.dueAt),
-    csvTime(closed?.at),
-    row.isByRule ? headingTexts.rule : named(closed?.by),
-    csvTime(closed?.validUntil),
-    new URL(subject.url, siteUrl).href,
-    row.approvalId,
-    String(evidence?.definitionVersion ?? ''),
-    evidence?.originalRequester === undefined ? '' : people.nameOf(evidence.originalRequester),
-    shownValueLines(row, people).join('\n'),
-    String(evidence?.pageVersion ?? ''),
-    deciderLines(row, people).join('\n'),
-    voteLines(row, people).join('\n'),
-    csvTime(row.finalAt),
-  ];
 }

@@ -85,6 +85,11 @@ function Plan({ request }: Props): ReactElement {
                   {step && <FixedStep step={step} request={request} people={people} remarks={join(remarks)} />}
                 </div>
               )}
+              {step?.included && step.tieWarning && (
+                <p className={`subtle ${styles.warning}`}>
+                  <Status tone="warning" label={step.tieWarning} />
+                </p>
+              )}
             </li>
           );
         })}

@@ -49,7 +49,7 @@ function ReadOnlySentences({ form }: { form: Form }): ReactElement {
               </SentenceCard>
             ))}
           </SentenceCards>
-          <DefaultsLine {...defaults} />
+          <DefaultsLine {...defaults} steps={part.value.steps} />
           <TermsSentence part={part} />
         </>
       ) : (

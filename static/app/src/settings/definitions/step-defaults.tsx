@@ -18,10 +18,16 @@ export const useStepDefaults = ({ steps }: Form): StepDefaults =>
     requestChanges: steps.some(({ allow, vote }) => allow.requestChanges && vote === undefined),
   })[0];
 
-export function DefaultsLine({ exclude, comment, requestChanges }: StepDefaults): ReactNode {
+export function DefaultsLine({
+  exclude,
+  comment,
+  requestChanges,
+  steps,
+}: StepDefaults & Pick<Form, 'steps'>): ReactNode {
+  const votes = steps.filter(({ vote }) => vote !== undefined).length;
   const rules = [
     exclude.length > 0 && texts.exclude,
-    requestChanges && texts.requestChanges,
+    requestChanges && votes < steps.length && (votes === 0 ? texts.requestChanges : texts.requestChangesUnlessVote),
     comment !== 'never' && texts.comment,
   ].filter((rule) => rule !== false);
   return rules.length === 0 ? null : <p className="field secondary">{texts.sentence(rules)}</p>;

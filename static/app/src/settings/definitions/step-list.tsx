@@ -99,7 +99,7 @@ export function StepList({ editor: { draft, setDraft, open }, part }: Props): Re
           </button>
         ) : null}
       </div>
-      <DefaultsLine {...defaults} />
+      <DefaultsLine {...defaults} steps={part.value.steps} />
     </section>
   );
 }
