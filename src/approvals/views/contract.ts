@@ -266,6 +266,10 @@ export type ApprovalView = {
   wait?: Pick<WaitView, 'holdUp' | 'cause' | 'waitingFor'> & { task: AwaitedTask };
   /** When Baton asks the approvers about an edit. */
   renewsAt?: number;
+  /** Set on a renewal or restart that leaves the verdict to the approval before it. */
+  isRenewal?: true;
+  /** Set on that earlier approval while its renewal is open. */
+  hasOpenRenewal?: true;
   /** A sentence that says why Baton didn't ask the approvers about an edit. */
   notRenewed?: string;
   /** Set while Baton can't read the subject. Says how to give it access. */

@@ -15,7 +15,15 @@ import type { ApprovalView, TurnView } from './contract';
 
 type TurnsView = Pick<
   ApprovalView,
-  'turns' | 'wait' | 'renewsAt' | 'notRenewed' | 'unreadable' | 'sections' | 'lastApprovedVersion'
+  | 'turns'
+  | 'wait'
+  | 'renewsAt'
+  | 'isRenewal'
+  | 'hasOpenRenewal'
+  | 'notRenewed'
+  | 'unreadable'
+  | 'sections'
+  | 'lastApprovedVersion'
 >;
 
 /** Where the approval stands: whose turn it is, and because of which changes. */
@@ -29,6 +37,7 @@ export function toTurnsView(approval: Approval, viewer?: PersonId): TurnsView {
     turns: groupedTurns(approval),
     wait: waitOf(approval),
     renewsAt: awaitsEditRenewal(approval) ? editRenewalAt(approval) : undefined,
+    ...renewalViewOf(approval),
     notRenewed: obstacleText(approval) ?? (awaitsRequest(approval) ? notRenewedText(approval) : undefined),
     unreadable:
       unreadable && (status === 'pending' || status === 'approved') ? unreadableAdvice[subject.kind] : undefined,
@@ -36,6 +45,11 @@ export function toTurnsView(approval: Approval, viewer?: PersonId): TurnsView {
     lastApprovedVersion: version === undefined ? undefined : { version, url: versionUrl(subject, version), isVote },
   };
 }
+
+const renewalViewOf = ({ listing }: Approval): Pick<TurnsView, 'isRenewal' | 'hasOpenRenewal'> => ({
+  isRenewal: listing?.renews && true,
+  hasOpenRenewal: listing?.renewal === undefined ? undefined : true,
+});
 
 function waitOf(approval: Approval): ApprovalView['wait'] {
   if (approval.status !== 'pending') return undefined;

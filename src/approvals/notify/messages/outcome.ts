@@ -18,6 +18,7 @@ import { CHANGED_SINCE, noConsentText } from '../../core/words';
 import { formerHolderOf } from '../card';
 import { missingNote } from '../words/conditions';
 import { hadEditedText } from '../words/had-edited';
+import { stillValidNotes } from '../words/renewal';
 import { byRuleText } from '../words/rule';
 import { sectionsSinceRequest } from '../words/sections';
 import { BY_RULE, closingReason, itemOf } from '../words/status';
@@ -75,6 +76,7 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
   const unreached = isRequester ? unreachedNotes(approval, source) : [];
   const unanswered = unansweredAtDeadline(source);
   const notes = [
+    ...(row.kind === 'notice' && !row.hidden && !readsFromOutside(row) ? stillValidNotes(approval) : []),
     ...unanswered.notes,
     ...unreached,
     ...editorConsentNotes(source),

@@ -3,6 +3,7 @@ import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { currentContent, isRenewal } from '../../core/approval';
 import { approvedBaselineFor } from '../../core/content/baselines';
 import type { Approval, EditRenewalFault, StartObstacle } from '../../core/model';
+import { stillValidUntil } from '../../core/turns/closed-turns';
 import { MAX_EDITORS } from '../../core/turns/edit-state';
 import { needsNewApproval } from '../../core/verdict/follow-up';
 import { sinceLastRequest } from './sections';
@@ -29,6 +30,12 @@ export function renewalSentence(approval: Approval, reader: PersonId): Phrase | 
     ? ['The last approval is no longer valid.']
     : phrase`The current approval is valid until ${{ at: renewed.validUntil }}.`;
   return renewed.isEdited ? phrase`${end} The page has been edited since the last review.` : end;
+}
+
+/** For the outcome of a renewal that ended unanswered, which leaves the approval before it in force. */
+export function stillValidNotes(approval: Approval): readonly Phrase[] {
+  const at = stillValidUntil(approval);
+  return at === undefined ? [] : [phrase`The current approval is valid until ${{ at }}.`];
 }
 
 /** These texts follow the word “because”. */

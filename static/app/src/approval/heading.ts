@@ -27,7 +27,10 @@ export type HeadingReader = { viewer: string; nameOf: (id: string) => string };
 export function headingOf(approval: ApprovalView, reader: HeadingReader, { isEarlier = false } = {}): Heading {
   const { isDirect, definitionName, archived } = approval;
   const heading = isEarlier ? earlierHeading(approval, reader) : currentHeading(approval, reader);
-  return { ...heading, facts: [!isDirect && definitionName, ...heading.facts, archived && texts.archived] };
+  // The card of the approval that is being renewed says where the subject stands.
+  const isRenewal = approval.isRenewal && approval.state !== 'approved';
+  const label = isRenewal ? texts.renewal(heading.label) : heading.label;
+  return { ...heading, label, facts: [!isDirect && definitionName, ...heading.facts, archived && texts.archived] };
 }
 
 function earlierHeading(approval: ApprovalView, reader: HeadingReader): Heading {
@@ -196,6 +199,10 @@ function countingHeading(approval: ApprovalView, reader: HeadingReader): Heading
   if (approval.hasChanged) {
     const facts = [...winners, versionFact(approval), request, validity];
     return { tone: 'warning', label: passedTexts(approval).edited, facts };
+  }
+  if (approval.hasOpenRenewal) {
+    const label = texts.renewing(approval.byRule ? texts.byRule : passedTexts(approval).approved());
+    return { tone: 'good', label, facts: [...winners, versionFact(approval), request, validity] };
   }
   return {
     tone: 'good',

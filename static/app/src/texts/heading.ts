@@ -42,7 +42,7 @@ export const headingTexts = {
     edited: 'Vote closed, changed since',
   },
   renewing: (approved: string) => `${approved}, renewal open`,
-  renewal: 'Renewal',
+  renewal: (progress: string) => `Renewal: ${progress}`,
   byRule: 'Approved by rule',
   byRuleEdited: 'Approved by rule, changed since',
   /** In a column that otherwise names the people who decided. */
