@@ -76,7 +76,7 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
   const unreached = isRequester ? unreachedNotes(approval, source) : [];
   const unanswered = unansweredAtDeadline(source);
   const notes = [
-    ...(row.kind === 'notice' && !row.hidden && !readsFromOutside(row) ? stillValidNotes(approval) : []),
+    ...renewalNotes(source),
     ...unanswered.notes,
     ...unreached,
     ...editorConsentNotes(source),
@@ -94,6 +94,10 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
     ...(soleDecision === undefined ? decisionList(source, approval) : { details: [] }),
   };
 }
+
+/** Only the person who can request approval again hears of the approval before an unanswered renewal. */
+const renewalNotes = ({ approval, row }: MessageSource): readonly Phrase[] =>
+  row.kind === 'notice' && !row.hidden && !readsFromOutside(row) ? stillValidNotes(approval) : [];
 
 const decidersFor = (approval: Approval): readonly PersonId[] | readonly Phrase[] =>
   approval.byRule ? RULE_AS_DECIDER : [...new Set(decisiveIn(approval).map(({ decider }) => decider))];
