@@ -48,7 +48,7 @@ type Demand = {
 const DEMANDS: readonly Demand[] = [
   { to: 'submit again', words: /^Changes requested:/, endsWhen: [wasResubmitted, isReaderReplaced] },
   { to: 'answer', words: /^Answer still needed:/, endsWhen: [isOver] },
-  { to: 'close the vote', words: /^Vote ready to close:/, endsWhen: [isStepOver] },
+  { to: 'close the vote', words: /^(Vote ready to close|Enough people have voted):/, endsWhen: [isStepOver] },
   { to: 'check a new version', words: /before you decide/, endsWhen: [isOver, hasReaderDecided] },
   {
     to: 'help a step along',

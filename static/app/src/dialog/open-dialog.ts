@@ -19,7 +19,7 @@ export function openDialog<N extends DialogName>(name: N, input: DialogInput<N>,
   isOpen = true;
   const opener = document.activeElement;
   const modal = new Modal({
-    size: name === 'confirm' || name === 'close-vote' ? 'small' : 'medium',
+    size: name === 'confirm' ? 'small' : 'medium',
     context: { name, input },
     closeOnEscape: WITHOUT_TEXT_FIELDS.includes(name),
     closeOnOverlayClick: false,
