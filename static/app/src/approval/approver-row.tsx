@@ -3,12 +3,11 @@ import type { ApproverView, DecisionView, StepView } from '../../../../src/app/c
 import type { PeopleNames } from '../people/people';
 import { PersonLine } from '../people/person-line';
 import { stepTexts as texts } from '../texts/approval';
-import { formatDay } from '../ui/dates';
 import { type Fact, Facts } from '../ui/facts';
 import { LinkedText } from '../ui/linked-text';
 import { Status } from '../ui/status';
 import styles from './approval.module.css';
-import { approverBadge, awayText, type RowContext } from './steps';
+import { approverBadge, awayText, delegateTexts, type RowContext } from './steps';
 
 type Props = RowContext & {
   approver: ApproverView;
@@ -45,7 +44,6 @@ const isAwaited = (approver: ApproverView, { state }: StepView): boolean =>
 
 function approverFacts(approver: ApproverView, step: StepView, people: PeopleNames): readonly Fact[] {
   const { away, decision, left, removal, onTop, hasEdited, spared } = approver;
-  const delegates = isAwaited(approver, step) ? approver.delegates : [];
   return [
     ...(decision === undefined ? [] : decisionFacts(decision, people)),
     removal ? texts.removedBy(people.nameOf(removal.by), removal.reason) : left,
@@ -55,7 +53,7 @@ function approverFacts(approver: ApproverView, step: StepView, people: PeopleNam
     away && awayText(away),
     ...originFacts(approver, step, people),
     onTop && left === undefined && (decision?.kind === 'vote' ? texts.voteOnTop : texts.onTop),
-    ...delegates.map(({ id, until }) => texts.delegate(people.nameOf(id), formatDay(until - 1))),
+    ...(isAwaited(approver, step) ? delegateTexts(approver, people.nameOf) : []),
   ];
 }
 

@@ -143,3 +143,12 @@ export function splitAtRunningGroup(
 
 export const awayText = ({ until }: NonNullable<ApproverView['away']>): string =>
   texts.away(until === undefined ? undefined : formatDay(until));
+
+/** Who can decide in place of an awaited approver. That no one can matters only while they are away. */
+export function delegateTexts(
+  { id, away, delegates }: ApproverView,
+  nameOf: (id: string) => string,
+): readonly string[] {
+  if (away && delegates.length === 0) return [texts.noDelegate(nameOf(id))];
+  return delegates.map((each) => texts.delegate(nameOf(each.id), formatDay(each.until - 1)));
+}

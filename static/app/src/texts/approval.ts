@@ -201,6 +201,7 @@ export const stepTexts = {
   added: { 'by-hand': 'Added by hand', escalation: 'Asked because the step is late; decides alone' },
   away: (day?: string) => (day === undefined ? 'Not available' : `Not available, back on ${day}`),
   delegate: (name: string, until: string) => `${name} can decide too, through ${until}`,
+  noDelegate: (name: string) => `No one can decide for ${name}`,
   notices: {
     'fallen-back': 'Asked by email',
     suppressed: 'Not notified.',
