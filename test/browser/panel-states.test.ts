@@ -17,7 +17,10 @@ const opened = pageForEach({
 
 async function open(state: Parameters<typeof reachState>[2]): Promise<Page> {
   await opened.page.goto(await reachState(opened.page, company, state));
-  await opened.page.getByRole('button', { name: 'Request approval' }).waitFor();
+  await opened.page
+    .getByRole('button', { name: /^Request (approval|again|now)$/ })
+    .first()
+    .waitFor();
   return opened.page;
 }
 
@@ -70,6 +73,7 @@ it('lists an outdated page in its editor’s My work, shows them the changed wor
   await textsOf('del, ins').toEqual(['150', '450']);
   await textsOf(BLUE_BUTTONS).toEqual(['Request again']);
   await page.getByText('Last edited by you').waitFor();
+  expect(await page.getByRole('button', { name: 'Request approval' }).count()).toBe(0);
   expect(await seriousFaults(page)).toEqual([]);
   await press(page, 'Request again');
   await press(dialogOn(page), 'Request again');
@@ -78,6 +82,12 @@ it('lists an outdated page in its editor’s My work, shows them the changed wor
 
   await textsOf('h2').toEqual(['Waiting for Cleo Dale']);
   await focusOn(page.getByRole('article'));
+});
+
+it('gives the requester Request again as the next step after a rejection', async () => {
+  await open(PANEL_STATES.rejected);
+
+  await textsOf(BLUE_BUTTONS).toEqual(['Request again']);
 });
 
 it('says when an edit goes to the approvers, and sends it at once on request', async () => {

@@ -58,7 +58,10 @@ async function savePanelStates(): Promise<void> {
       const address = await reachState(page, company, state);
       for (const theme of THEMES) {
         await page.goto(`${address}&theme=${theme}`);
-        await page.getByRole('button', { name: 'Request approval' }).waitFor();
+        await page
+          .getByRole('button', { name: /^Request (approval|again|now)$/ })
+          .first()
+          .waitFor();
         await atRest(page);
         await save(page, view, theme);
       }

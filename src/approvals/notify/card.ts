@@ -87,8 +87,10 @@ export function cardOf(approval: Approval, reader: CardReader): ApprovalCard {
     attachments: shownFiles(approval, isOutside),
     sections,
     renewal: isOutside ? undefined : renewalSentence(approval, id),
-    note: hasReadNote ? undefined : card.note,
+    // The remarks have the reason for a restart, so this is the first request's note.
+    note: hasReadNote ? undefined : approval.note?.comment,
     noteLabel: noteLabel(approval, change),
+    noteAt: approval.note?.carriedFrom,
     remarks,
     fields: fieldEntries(approval, earlierFields(approval, approver, change)),
     ownFields: fieldsNaming(approval, id),
@@ -112,20 +114,25 @@ export function cardOf(approval: Approval, reader: CardReader): ApprovalCard {
 }
 
 function basicCard(approval: Approval, isOutside: boolean): ApprovalCard {
-  const { subject, note } = approval;
+  const { subject } = approval;
   const showsSpace = subject.kind === 'page' && !isOutside;
   return {
     space: showsSpace ? (subject.containerName ?? subject.container) : undefined,
     version: closingVersionOf(approval),
-    note: note?.comment,
-    noteLabel: noteLabel(approval, undefined),
-    noteAt: note?.carriedFrom,
+    ...latestNoteOf(approval),
     sections: [],
     remarks: [],
     answerNotes: [],
     fields: fieldEntries(approval),
     offers: {},
   };
+}
+
+/** Where there is room for one note, the reason for a restart takes the place of the earlier request's note. */
+export function latestNoteOf(approval: Approval): Pick<ApprovalCard, 'note' | 'noteLabel' | 'noteAt'> {
+  const { note, restart } = approval;
+  if (restart?.reason) return { note: restart.reason, noteLabel: 'Reason for this request', noteAt: undefined };
+  return { note: note?.comment, noteLabel: noteLabel(approval, undefined), noteAt: note?.carriedFrom };
 }
 
 /** The first holder of the seat that was reassigned to `id`: Ada, if it went from Ada to Ben and then to `id`. */

@@ -2,7 +2,7 @@ import type { Instant } from '../../base/shared/brand';
 import { ownTopicOf } from '../../messaging/core/model';
 import type { Phrase } from '../../messaging/templates/phrase';
 import { REMINDER_INTERVAL_MS, type Step } from '../core/model';
-import { type Offer, reminderOffer } from '../core/offers/offers';
+import { type Offer, reminderOffer, requestAgainOffer } from '../core/offers/offers';
 import { actingRequester } from '../core/steps/stand-in';
 import { isUndecided } from '../core/steps/steps';
 import type { TurnTask } from '../core/turns/turn';
@@ -12,6 +12,7 @@ import { type ApprovalMessage, type MessageSource, say } from './messages/messag
 import { resolved, withStandInNote } from './messages/notice';
 import { endCheckOf, type NoticeType, theRequester } from './notice-type';
 import { noticeTypeOf, OUTCOME_NOTICE } from './notices';
+import type { OfferedActions } from './slack/buttons';
 import { adviceOnOptions } from './words/advice';
 
 /** Builds a notice's message for its reader: its type's content with their advice and buttons, or how it has ended. */
@@ -28,7 +29,8 @@ export function noticeMessage(source: MessageSource, step: Step): ApprovalMessag
   if (row.isResolved) return { ...(endedEditNotice(source) ?? resolved(source)), about };
 
   const content = withAdvice(source, type.content(source, step));
-  const message = { ...content, offers: { remind: reminderIn(type, source, step), ...content.offers }, about };
+  const offers = { remind: reminderIn(type, source, step), restart: restartAfterRejection(source), ...content.offers };
+  const message = { ...content, offers, about };
   return isForRequester(type, source) ? withStandInNote(approval, message) : message;
 }
 
@@ -92,6 +94,14 @@ export function reminderReturnsAt(source: MessageSource): Instant | undefined {
   const at = step.remindedAt + REMINDER_INTERVAL_MS;
   const hasOwnButtons = 'remind' in (type.content(source, step).offers ?? {});
   return at > step.staffedAt && !hasOwnButtons && reminderIn(type, source, step, at) ? at : undefined;
+}
+
+/** A rejected edit has a notice of its own with this button. */
+function restartAfterRejection({ approval, row }: MessageSource): OfferedActions['restart'] {
+  const isRejection = ownTopicOf(row) === 'outcome' && approval.status === 'rejected';
+  if (!isRejection || approval.afterEdit !== undefined || row.hidden) return undefined;
+  const offer = requestAgainOffer(approval, row.recipient);
+  return offer && { ...offer, endsEarlier: false };
 }
 
 /** A fault that holds up no step, such as a refused write, stands until it is repaired. */

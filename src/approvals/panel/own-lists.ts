@@ -17,6 +17,7 @@ import { deciderOf } from '../core/steps/steps';
 import { closingModeratorOf, tieBreakerOf } from '../core/steps/vote';
 import { waitStateOf } from '../core/turns/wait-state';
 import { isStuck } from '../core/verdict/listing';
+import { latestNoteOf } from '../notify/card';
 import { approvalView } from '../notify/hidden';
 import { colleaguesAddresses } from '../notify/words/addresses';
 import type { ApprovalQueries } from '../store/store';
@@ -110,7 +111,7 @@ function toListed(approval: View<Approval>, viewer: Viewer): ListedApproval {
     definitionName: approval.definition.name,
     subject: toRowSubject(approval.subject, approval.access, viewer),
     requester: approval.requester,
-    note: approval.note?.comment,
+    note: latestNoteOf(approval).note,
     addresses: approval.access === 'yes' ? colleaguesAddresses(approval) : undefined,
     startedAt: approval.startedAt,
     decision: lastDecisionBy(approval, viewer.accountId),

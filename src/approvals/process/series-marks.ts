@@ -2,6 +2,7 @@ import type { TaskQueue } from '../../base/ports';
 import type { ApprovalId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
 import { ok } from '../../base/shared/result';
+import type { ApprovalEvent } from '../core/event';
 import type { Approval } from '../core/model';
 import { earlierApprovalsKey } from '../core/verdict/earlier-approvals';
 import { voidReasonOf } from '../core/verdict/verdict';
@@ -75,12 +76,18 @@ async function announceTurnChange({ approvals, queue, correlation }: MarkDeps, i
   const clear = (state: Approval) =>
     ok({
       next: { ...state, listing: { ...state.listing, turnChange: undefined } },
-      events: state.listing?.turnChange === 'back' ? [{ type: 'turns.changed', isBack: true } as const] : [],
+      events: turnChangeEvents(state),
     });
   const cleared = await approvals.records.change(id, { id: `turns:${current?.version}`, correlation }, clear, {
     current,
   });
   if (cleared?.ok && cleared.value.stored.outbox.length > 0) await approvals.queueRelay(id);
+}
+
+function turnChangeEvents({ status, listing, afterEdit }: Approval): readonly ApprovalEvent[] {
+  if (listing?.turnChange === 'back') return [{ type: 'turns.changed', isBack: true }];
+  // The notice of a rejection stands for no turn, so only an event takes its Request again away.
+  return listing?.turnChange && status === 'rejected' && afterEdit === undefined ? [{ type: 'turns.changed' }] : [];
 }
 
 const hasOverrulingChange = ({ listing }: Approval): boolean => listing?.hasOverrulingChanged === true;

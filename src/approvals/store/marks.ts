@@ -8,6 +8,7 @@ import { type SubjectKey, subjectRef } from '../../site/subjects/core/model';
 import type { Approval } from '../core/model';
 import { turnChangeBy } from '../core/turns/closed-turns';
 import { changesActionEnd } from '../core/verdict/action-end';
+import { needsNewApproval } from '../core/verdict/follow-up';
 import { listAttributesOf } from '../core/verdict/listing';
 import { type Listing, listingsInSeries } from '../core/verdict/series';
 import { voidReasonOf } from '../core/verdict/verdict';
@@ -91,9 +92,12 @@ function planUpdates(rows: readonly Row[], note: Request['note']): readonly Plan
     const { state } = row.stored;
     const listing = { ...state.listing, ...listingFor(state), ...note?.(state) };
     // If the new listing ends or restores a person's turn or an action, `turnChange` has `process/series-marks.ts`
-    // update the notices. An action that is back needs no new notice, so it counts as `ended` too.
-    const actionChange = changesActionEnd(state, { ...state, listing }) ? 'ended' : undefined;
-    const turnChange = turnChangeBy(listing, state) ?? actionChange;
+    // update the notices. An action that is back needs no new notice, so it counts as `ended` too. So does
+    // the end of Request again after a rejection.
+    const endsOffer =
+      state.status === 'rejected' && needsNewApproval(state) && !needsNewApproval({ ...state, listing });
+    const otherChange = endsOffer || changesActionEnd(state, { ...state, listing }) ? 'ended' : undefined;
+    const turnChange = turnChangeBy(listing, state) ?? otherChange;
     const changesVerdict = voidReasonOf({ ...state, listing }) !== voidReasonOf(state);
     const hasOverrulingChanged = changesVerdict || listing.hasOverrulingChanged;
     const next = { ...state, listing: compact({ ...listing, turnChange, hasOverrulingChanged }) };

@@ -261,7 +261,7 @@ describe('the note of Submit again', () => {
 
     const mails = [SUPPLIER, AUDITOR].map(lastMailTo);
     const pages = await Promise.all(mails.map(async (mail) => (await visit(story, linkIn(mail))).html));
-    for (const texts of [pages])
+    for (const texts of [mails.map((mail) => mail?.text), pages])
       expect([SUPPLIER, AUDITOR].filter((_, index) => texts[index]?.includes(NOTE))).toEqual(readers);
   });
 });

@@ -73,6 +73,41 @@ describe.each(Object.keys(ENDINGS))('the notice about an approval that %s', (end
   );
 });
 
+describe('a rejection', () => {
+  const offers = () => story.messages('ada').filter((each) => actionsOf(each).includes('request-again'));
+
+  async function reject(): Promise<void> {
+    await ask();
+    await story.decide('ben', 'reject');
+  }
+
+  it('has Request again as the requester’s next step, but is no one’s turn', async () => {
+    await reject();
+
+    expect(await story.approval('ada')).toMatchObject({ awaitsRestart: true, may: { restart: true }, turns: [] });
+    expect([story.messages('ada').length, offers().length]).toEqual([1, 1]);
+    expect(story.messages('ben').flatMap(actionsOf)).not.toContain('request-again');
+  });
+
+  it.each(Object.keys(RESTARTS))('loses only its button once approval is requested again %s', async (where) => {
+    await reject();
+
+    await RESTARTS[where]?.();
+    await story.settle(2);
+
+    expect([offers(), (await open()).length]).toEqual([[], 1]);
+    expect(story.headlines('ada')).toEqual([expect.stringMatching(/^Rejected: SHOP-1/)]);
+  });
+
+  it('loses its button when it is archived', async () => {
+    await reject();
+
+    accepted(await story.act('ada', { type: 'archive' }));
+
+    expect(offers()).toEqual([]);
+  });
+});
+
 it('starts nothing at a second click', async () => {
   await ask();
   await story.hours(3);

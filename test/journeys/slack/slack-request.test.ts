@@ -169,6 +169,7 @@ describe('/baton request', () => {
 
     await choose('mode', 'definition');
     expect(fields()).toEqual(['mode', 'definitionId', 'note']);
+    expect(JSON.stringify(story.modal('ada').blocks)).toMatch(/External approvers.* don’t see the note/);
     await choose('mode', 'people');
     expect(JSON.stringify(story.modal('ada').blocks)).toContain('"initial_date":"2026-01-05"');
     await choose('mode', 'definition');

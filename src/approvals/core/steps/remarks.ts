@@ -110,10 +110,6 @@ export function replyForOutside(approval: Approval, index: number, reader: Perso
   return own !== undefined && own.sequence === reply.answers ? reply : undefined;
 }
 
-/** The customer's note from "Submit again". */
-export const portalNoteFor = ({ replies = [] }: Approval, index: number): RemarkRef | undefined =>
-  replies.find(({ step, inPortal }) => inPortal && step === index);
-
 /** Whether a request may quote comments or questions, which have to be loaded first. */
 export const hasRemarks = (approval: Approval, index: number): boolean =>
   hasRejections(approval) || remarksBefore(approval, index).length > 0 || internalQuestionsOf(approval).length > 0;

@@ -1,7 +1,7 @@
 import type { ApprovalId, Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { SubjectState } from '../../../site/subjects/core/model';
-import { isDeleted, renews } from '../approval';
+import { isDeleted, isSubjectGone, renews } from '../approval';
 import { lacksPeople } from '../check-request';
 import type { Definition } from '../definition';
 import { isDirect } from '../direct';
@@ -41,15 +41,19 @@ export function renewalOf(
 /** A direct request has at most one successor. A second would replace the first while that one is still open. */
 export const restartsOnce = ({ definition }: Approval): boolean => isDirect(definition);
 
-/** Whether the next step is to request approval again, and no one has done so yet. */
+/**
+ * Whether the next step is to request approval again, and no one has done so yet. That needn't be anyone's turn: a
+ * requester may accept a rejection.
+ */
 export function needsNewApproval(approval: Approval): boolean {
   if (isDeleted(approval)) return false;
   // An edit has outdated this approved approval, and no one has asked about it (`awaitsRequest`). Or this request about
-  // an edit has failed, and the page is still as it was (`awaitsRevision`). Any other rejection needs no new request.
+  // an edit has failed, and the page is still as it was (`awaitsRevision`).
   if (awaitsRequest(approval) || awaitsRevision(approval)) return true;
   if (approval.listing?.replacedBy !== undefined || approval.listing?.isFollowedUp) return false;
   // No one can decide on an open approval that is outdated.
   if (approval.status === 'pending') return approval.outdatedAt !== undefined;
+  if (approval.status === 'rejected') return approval.shelved === undefined && !isSubjectGone(approval);
   return approval.status === 'expired' || approval.validity === 'lapsed';
 }
 

@@ -7,7 +7,7 @@ import { shortComment } from '../../../messaging/templates/variables';
 import { listsChanges } from '../../../site/subjects/core/comparison/change-section';
 import type { Approval, Step } from '../../core/model';
 import { decisionOffer } from '../../core/offers/offers';
-import { ownEarlierRemark, portalNoteFor, type RemarkRef } from '../../core/steps/remarks';
+import { ownEarlierRemark, type RemarkRef, replyForOutside } from '../../core/steps/remarks';
 import { principalOf, readerSeat, type Seat } from '../../core/steps/seat';
 import { currentApprovers, isEscalatedTo } from '../../core/steps/steps';
 import { type ApprovalCard, cardOf } from '../card';
@@ -139,7 +139,7 @@ const isNoRejection = ({ decision }: StepDecision): boolean => decision.kind !==
 /** An email shows the state at its creation, so that a retry has the same text. */
 const frozenAt = ({ isEmail, row }: MessageSource): Instant | undefined => (isEmail ? row.createdAt : undefined);
 
-/** An external approver or outsider learns who rejected, but reads only their own words and the customer's. */
+/** An external approver or outsider learns who rejected, but reads only their own words and the reply to them. */
 function notesForOutside(source: MessageSource, reader: PersonId): readonly Phrase[] {
   const { approval, row, remarks } = source;
   const quote = (remark: RemarkRef | undefined): readonly Phrase[] => {
@@ -153,7 +153,7 @@ function notesForOutside(source: MessageSource, reader: PersonId): readonly Phra
     ...restartNotes(approval),
     ...lateFileNotes(approval),
     ...quote(ownEarlierRemark(approval, row.step, reader)),
-    ...quote(portalNoteFor(approval, row.step)),
+    ...quote(replyForOutside(approval, row.step, reader)),
   ];
 }
 

@@ -206,9 +206,13 @@ export const startsNewRound = (event: ApprovalEvent, step: number): boolean =>
 
 export const opensOrCloses = (event: ApprovalEvent): boolean => ruleOf(event).opensOrCloses?.(event) === true;
 
-/** Whether the event undoes an outcome, or can make an approved approval stop counting, or count again. */
+/**
+ * Whether the event undoes an outcome, ends a rejection's Request again, or can make an approved approval stop
+ * counting, or count again.
+ */
 export function mayChangeHeading({ status, terms }: Approval, { type }: ApprovalEvent): boolean {
   if (type === 'approval.reopened') return true;
+  if (status === 'rejected') return type === 'turns.changed';
   if (status !== 'approved') return false;
   if (type === 'content.changed') return terms.changes.onChange !== 'tell';
   return type === 'steps.missing' || type === 'approval.lapsed' || type === 'line.changed';

@@ -49,6 +49,8 @@ export async function findStartObstacle(
 /** An open request about an edit counts, because it can fail before the page is read again. */
 function mayNeedSuccessor(approval: Approval, digest: string, at: Instant): boolean {
   const { status, afterEdit, terms, edited } = approval;
+  // Nothing reads this one's subject again, so an obstacle would outlast its cause.
+  if (status === 'rejected' && afterEdit === undefined) return false;
   if (needsNewApproval(approval) || isEnding(approval, at) || mayGetStuckUntilRestart(approval)) return true;
   const isNewContent = digest !== currentContent(approval).digest;
   if (status === 'pending') return afterEdit !== undefined || (isNewContent && terms.changes.onChange === 'mark');

@@ -1,5 +1,6 @@
 import type { InputBlock, KnownBlock, ModalView, PlainTextOption } from '@slack/types';
 import { plural } from '../../../base/shared/format';
+import { NOTE_READERS } from '../../../base/shared/steps/note-readers';
 import { isUnnamedStep, numberedStep } from '../../../base/shared/steps/step-names';
 import { REQUEST_FORM } from '../../../messaging/blocks/actions';
 import { context, label, mrkdwn, plain, section, slackDate } from '../../../messaging/blocks/elements';
@@ -73,7 +74,7 @@ function peopleField(step: number, text: string, hints: readonly (string | undef
   );
 }
 
-const noteField = (): InputBlock =>
+const noteField = (hint?: string): InputBlock =>
   field(
     FIELD.note,
     'Note',
@@ -83,7 +84,7 @@ const noteField = (): InputBlock =>
       max_length: MAX_COMMENT_CHARS,
       placeholder: label('What should approvers know?'),
     },
-    { optional: true },
+    { optional: true, hint: hint === undefined ? undefined : plain(hint, LABEL_CHARS) },
   );
 
 export const formBlocks = (content: FormContent): readonly KnownBlock[] => [
@@ -146,7 +147,7 @@ function definitionFields(
       return isChosen ? peopleField(index, heading, [text, absences?.get(index)]) : stepBlock(heading, text);
     }),
     ...context(newsNote ? [plain(newsNote, LABEL_CHARS)] : []),
-    noteField(),
+    noteField(NOTE_READERS),
   ];
 }
 

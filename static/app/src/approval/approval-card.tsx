@@ -7,7 +7,7 @@ import type { PeopleNames } from '../people/people';
 import { approvalTexts as texts } from '../texts/approval';
 import { Outcome } from '../ui/feedback';
 import { AddressContext } from '../ui/linked-text';
-import { Menu } from '../ui/menu';
+import { Menu, type MenuItem } from '../ui/menu';
 import { PlainButton } from '../ui/plain-button';
 import { Message, Status } from '../ui/status';
 import { useRenderAt } from '../ui/time';
@@ -32,12 +32,14 @@ type Props = {
   /** True for the first approval that awaits the viewer, which gets the primary button. */
   isNext: boolean;
   isEarlier: boolean;
+  /** An action of the panel that has moved into this card's menu. */
+  extraItem: MenuItem | false;
   onChange: (change: AppliedChange | undefined) => void;
 };
 
 /** The answer, its reason, and the next step. The people come last, so that their decisions move no button. */
 export function ApprovalCard(props: Props): ReactElement {
-  const { approval, people, viewer, pageVersion, isNext, isEarlier, onChange } = props;
+  const { approval, people, viewer, pageVersion, isNext, isEarlier, extraItem, onChange } = props;
   const { id, steps, may } = approval;
   const { mutation, forTurn, forApproval } = useControls(people, onChange);
   const atOnce = waitsForRepairBy(viewer, approval);
@@ -71,7 +73,9 @@ export function ApprovalCard(props: Props): ReactElement {
         id={id}
         name={cardName}
         heading={heading}
-        menu={<Menu name={cardName} items={menuItems} loadItems={approval.isUnchecked && checked.check} />}
+        menu={
+          <Menu name={cardName} items={[...menuItems, extraItem]} loadItems={approval.isUnchecked && checked.check} />
+        }
       >
         <Reasons approval={approval} heading={heading} people={people} isEarlier={isEarlier} />
         <VersionLinks approval={approval} pageVersion={pageVersion} isEarlier={isEarlier} />

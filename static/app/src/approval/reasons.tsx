@@ -21,6 +21,8 @@ export function Reasons(props: Props & { heading: Heading; people: PeopleNames }
   const { note, noteLabel, may } = approval;
   const { objections = [], isAboutChange } = heading;
   const hasOwnReason = objections.length > 0 || isAboutChange;
+  // While the approval is open, a remark has the reason for its restart, with its author.
+  const isNoteARemark = approval.remarks?.some(({ text }) => text === note);
   return (
     <>
       {numbered(objections).map(
@@ -35,7 +37,7 @@ export function Reasons(props: Props & { heading: Heading; people: PeopleNames }
       )}
       {!isEarlier && <Obstacles approval={approval} />}
       <ShownChange change={may.decide?.change} known={people} />
-      {note && !hasOwnReason && (
+      {note && !hasOwnReason && !isNoteARemark && (
         <blockquote className={styles.note}>
           <LinkedText text={texts.note(note, noteLabel)} />
         </blockquote>

@@ -35,6 +35,8 @@ export function arrangeCards(view: Approvals, shownIds: readonly string[]): read
 
 /** Approvals that await the viewer come first, then those that wait for others, then the rest. */
 function rankOf(approval: ApprovalView): number {
-  if (awaitsViewer(approval)) return 0;
+  // Request again after a rejection is an offer, which mustn't come before a decision.
+  const isOnlyOffered = approval.state === 'rejected' && approval.turns.length === 0;
+  if (awaitsViewer(approval) && !isOnlyOffered) return 0;
   return approval.state === 'pending' || approval.turns.length > 0 ? 1 : 2;
 }

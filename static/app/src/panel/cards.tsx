@@ -3,7 +3,7 @@ import type { ApprovalView, AssignmentView, PanelView, SubjectView } from '../..
 import { ApprovalCard } from '../approval/approval-card';
 import { peopleIn } from '../approval/approvals';
 import { type AppliedChange, isFinishedTrial, showChange } from '../approval/change';
-import { awaitsViewer } from '../approval/turns';
+import { awaitsViewer, canRequestAgain } from '../approval/turns';
 import { showAssignment } from '../assignment/act';
 import { ASSIGNMENT_CARD_ID, AssignmentCard, BareActions } from '../assignment/assignment-card';
 import { hasCard, isOfferedToViewer } from '../assignment/view';
@@ -58,6 +58,10 @@ export function Cards({ view, assignment, names, viewer }: Props): ReactElement 
     focusCard(result?.approvalId);
   };
 
+  const start = startActionOf(view, onStart);
+  // Beside Request again, a second button would seem to do the same.
+  const outdated = cards.find((each) => each.outdated && !isEarlier(each, listed) && canRequestAgain(each));
+
   const toCard = (approval: ApprovalView): ReactElement => (
     <ApprovalCard
       key={approval.id}
@@ -67,6 +71,7 @@ export function Cards({ view, assignment, names, viewer }: Props): ReactElement 
       pageVersion={view?.subject?.version}
       isNext={approval === next && !isWorkNext}
       isEarlier={isEarlier(approval, listed)}
+      extraItem={approval === outdated && start !== undefined && { label: texts.startAnother, choose: start }}
       onChange={onChange}
     />
   );
@@ -90,7 +95,7 @@ export function Cards({ view, assignment, names, viewer }: Props): ReactElement 
             onToggle={setEarlierOpen}
           />
         )}
-        <StartButton view={view} isAlone={isEmpty} onClose={onStart} />
+        <StartButton view={view} isAlone={isEmpty} start={start} isInMenu={outdated !== undefined} />
         {assignment && !work && <BareActions view={assignment} onChange={onAssignmentChange} />}
       </footer>
       {isEarlierOpen && earlier.map(toCard)}
@@ -109,11 +114,15 @@ const TrialNotice = (): ReactElement => (
 const canStart = ({ allowsDirect, omitsDefinitions, definitions }: SubjectView): boolean =>
   allowsDirect || omitsDefinitions || definitions.length > 0;
 
-type StartProps = { view: SubjectView | undefined; isAlone: boolean; onClose: OnClose<'start'> };
+function startActionOf(view: SubjectView | undefined, onClose: OnClose<'start'>): (() => void) | undefined {
+  if (view === undefined || !canStart(view)) return undefined;
+  return () => openDialog('start', view.omitsDefinitions ? {} : { view }, onClose);
+}
 
-function StartButton({ view, isAlone, onClose }: StartProps): ReactNode {
-  if (view === undefined || !canStart(view)) return null;
-  const start = (): void => openDialog('start', view.omitsDefinitions ? {} : { view }, onClose);
+type StartProps = { view?: SubjectView; isAlone: boolean; start?: () => void; isInMenu: boolean };
+
+function StartButton({ view, isAlone, start, isInMenu }: StartProps): ReactNode {
+  if (view === undefined || start === undefined || isInMenu) return null;
   return (
     <>
       <PlainButton appearance={isAlone ? 'default' : 'subtle'} onClick={start}>

@@ -13,6 +13,7 @@ export const panelTexts = {
     undecided: (count: number) => plural(count, '# undecided request', '# undecided requests'),
   },
   start: 'Request approval',
+  startAnother: 'Request another approval',
   noDefinition: {
     'work-item': 'No approval definition for this work item yet',
     page: 'No approval definition for this page yet',

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { StepDefinition } from '../../../../src/approvals/core/definition';
 import type { Approval } from '../../../../src/approvals/core/model';
 import { carriedOver } from '../../../../src/approvals/core/steps/chosen';
+import { cardOf } from '../../../../src/approvals/notify/card';
 import { decidedTopic } from '../../../../src/approvals/notify/messages/thread';
 import { listEntryIn } from '../../../../src/approvals/notify/planning/list-entry';
 import { doneText } from '../../../../src/approvals/notify/slack/confirmations';
@@ -75,11 +76,7 @@ it('says below an email’s quote that its author rejected', async () => {
 it.each([
   [0, 'The result is final.', 'The vote is closed.'],
   [5, 'Final at {time}.', 'The result is final at {time}.'],
-  [
-    120,
-    'Final as of {date_short_pretty} at {time}.',
-    'The result is final as of {date_short_pretty} at {time}.',
-  ],
+  [120, 'Final as of {date_short_pretty} at {time}.', 'The result is final as of {date_short_pretty} at {time}.'],
 ])('ends a vote with %i minutes to undo without calling it approved', (minutes, reply, answer) => {
   const approval = withUndo(minutes, poll, voteFor(BEN, 0));
   const done = doneText({ type: 'decide', kind: 'vote' }, { approval, step: 0, by: BEN });
@@ -138,6 +135,20 @@ describe('a reminder by hand', () => {
     ['to an outsider', { outside: true }],
   ])('names no sender %s', (_, shown) => {
     expect(inSlack(reminded, { ...reminder, ...shown }).text).not.toContain('sent you');
+  });
+});
+
+it('shows the reason for asking again in place of the old note, once the reader has decided', () => {
+  const again: Approval = {
+    ...made([both], decision(BEN)),
+    note: { by: RITA, comment: 'Before noon.', carriedFrom: START },
+    restart: { by: RITA, reason: 'Now in stages.' },
+  };
+
+  expect(cardOf(again, { id: BEN })).toMatchObject({
+    note: 'Now in stages.',
+    noteLabel: 'Reason for this request',
+    noteAt: undefined,
   });
 });
 

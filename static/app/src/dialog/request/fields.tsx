@@ -1,4 +1,5 @@
 import type { ReactElement } from 'react';
+import { NOTE_READERS } from '../../../../../src/base/shared/steps/note-readers';
 import { optionsOf } from '../../form/lists';
 import { PeoplePicker } from '../../people/people-picker';
 import { requestTexts as texts } from '../../texts/request';
@@ -26,7 +27,7 @@ export function DirectFields({ request }: Props): ReactElement {
           onChange={(mustApprove) => edit((present) => ({ ...present, mustApprove }), 'mustApprove')}
         />
       )}
-      <NoteField request={request} />
+      <NoteField request={request} isDirect />
       <DateField
         id="dueOn"
         label={texts.due}
@@ -72,11 +73,15 @@ export function ApproversField({ request, step, ...labels }: ApproversProps): Re
 }
 
 /** Has no `maxLength`, which would silently cut a pasted text. The app refuses a note that is too long. */
-export const NoteField = ({ request: { draft, edit, errors } }: Props): ReactElement => (
+export const NoteField = ({
+  request: { draft, edit, errors },
+  isDirect,
+}: Props & { isDirect?: true }): ReactElement => (
   <TextAreaField
     id="note"
     label={texts.note}
     placeholder={texts.notePlaceholder}
+    hint={isDirect ? undefined : NOTE_READERS}
     error={errors.note}
     minimumRows={2}
     value={draft.note}
