@@ -35,7 +35,13 @@ async function waitingFor(account: AccountId, world: World): Promise<readonly st
 
 const election = (more: { dueAt?: number } = {}, ...commands: readonly Dated[]) =>
   approvalAfter(
-    [step({ asks: { type: 'user', people: [ADA, BEN] }, quorum: ALL, vote: vote({ moderator: OLGA }) })],
+    [
+      step({
+        asks: { type: 'user', people: [ADA, BEN] },
+        quorum: ALL,
+        vote: vote({ tie: 'moderator', moderator: OLGA }),
+      }),
+    ],
     staffing([ADA, BEN], more.dueAt === undefined ? {} : { clock: stepClock({ dueAt: more.dueAt }) }),
     ...commands,
   );
