@@ -77,7 +77,11 @@ it.each<Example>([
   ['a turn without a key', '04f44f4a1d7b5a9051ddb395', approvals.turnNoticeKey('overdue', turn)],
   ['a turn with a key', 'bd402f684f55fddd31e9f3f2', approvals.turnNoticeKey('question', { ...turn, key: 7 })],
   ['a turn that came back', '8946b7c79d659954a7b35a33', approvals.firstUnusedTurnKey(overdue, [overdue])],
-  ['a vote that can be closed', '72bdb0af346c0e1fe9d8a6e0', approvals.voteClosableKey({ step: 2, recipient, round: 1 })],
+  [
+    'a vote that can be closed',
+    '72bdb0af346c0e1fe9d8a6e0',
+    approvals.voteClosableKey({ step: 2, recipient, round: 1 }),
+  ],
   ['a moderator’s turn', 'ae1b7e6e1fe44895e8b8cdd5', approvals.voteTurnKey({ step: 2, recipient, lastAnswer: 7 })],
   [
     'a moderator’s reminder',

@@ -2,7 +2,7 @@ export type InputIssue = {
   readonly field: string;
   readonly problem: string;
   /** The period of a saved entry that is in the way. A form names it in its reader's time zone. */
-  readonly overlaps?: { readonly from: number; readonly until: number };
+  readonly overlaps?: { readonly from: number; readonly until: number; readonly isOpenEnded?: true };
 };
 
 const toMessage = (what: string, issues: readonly InputIssue[]) =>

@@ -13,11 +13,11 @@ export type SlackRefusal =
   | 'still-looking'
   | 'log-in-to-decide';
 
-/** For a reader who may have no Atlassian account, such as an external approver. */
 /** In mrkdwn. The reader may be asked by their address, and have no account to link. */
 export const NO_LIST_WITHOUT_LINK = `You don’t need an Atlassian account to decide on a request that was sent to you. Find it in this app’s *Messages* tab, or in your email.
 If you have an Atlassian account, type \`${APP_COMMAND} link\` in any channel to link it. Baton can then list what waits for you.`;
 
+/** For a reader who may have no Atlassian account, such as an external approver. */
 const DECIDE_OUTSIDE_SLACK = 'Decide in Jira or Confluence, or use the link in Baton’s email if you got one.';
 
 const REFUSED: Record<SlackRefusal, string> = {

@@ -35,8 +35,9 @@ function showStep(core: Core, approval: Approval, step: Step, index: number): Om
   };
 }
 
-/** A vote that holds reads "Vote closed". "Approved, final at 11:10 AM" says that it doesn't hold yet. */
 const hasPassed = (state?: string): boolean => state === 'approved' || state === 'accepted';
+
+/** A vote that holds reads "Vote closed". "Approved, final at 11:10 AM" says that it doesn't hold yet. */
 const saysApproved = (words = ''): boolean =>
   /^(Approved|Vote closed|Direct request accepted)(?!, (not )?final)/.test(words);
 

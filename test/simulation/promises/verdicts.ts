@@ -155,17 +155,18 @@ function apiPromises(series: Asked): string[] {
 
 const isOpen = ({ best }: Judged): boolean => best.some(({ end }) => end === undefined);
 
+const isOpenRenewal = ({ best }: Judged, approvalId: string): boolean =>
+  best.some(({ id, end, follows }) => id === approvalId && end === undefined && follows !== undefined);
+
 /** A list shows an approval as approved if the verdict holds by it. On a space's page, its open renewal has that row. */
 const rowPromises = (list: string, rows: readonly ListRow[], series: Asked): string[] =>
   rows.flatMap(({ approvalId, state }) => {
     if (!series.answers.has(approvalId) || isLapsing(series)) return [];
     const isApproved = state === 'approved' || state === 'edited';
     const { holds = false, by } = series.verdict ?? {};
-    const isOpenRenewal = series.best.some(
-      ({ id, end, follows }) => id === approvalId && end === undefined && follows !== undefined,
-    );
     const isHolder = holds && by === approvalId;
-    const isWrong = isApproved ? !isHolder && !(holds && isOpenRenewal) : isHolder && !series.plan.direct;
+    const mayBeApproved = isHolder || (holds && isOpenRenewal(series, approvalId));
+    const isWrong = isApproved ? !mayBeApproved : isHolder && !series.plan.direct;
     return isWrong
       ? [`${list} shows ${series.plan.name} as ${state}, and its verdict is ${series.verdict?.state}`]
       : [];

@@ -151,7 +151,8 @@ function checkAgainstOtherRules(draft: DelegationDraft, others: readonly Delegat
   if (other !== undefined) {
     const { from, until } = other;
     const field = from > draft.from ? 'until' : 'from';
-    faults.push({ field, problem: 'must not overlap with another absence', overlaps: { from, until } });
+    const isOpenEnded = until === NEVER || undefined;
+    faults.push({ field, problem: 'must not overlap with another absence', overlaps: { from, until, isOpenEnded } });
   }
   return faults;
 }

@@ -1,5 +1,4 @@
 import type { Answer, DelegationView } from '../../../../src/app/contract';
-import { NEVER } from '../../../../src/base/time/instant';
 import type { Input } from '../api';
 import { changedMembers } from '../form/changed';
 import type { PeopleNames } from '../people/people';
@@ -49,8 +48,8 @@ export const emptyDraft = (now: Date): DelegationInput => ({
 export const definitionName = (definitions: readonly DelegatedDefinition[], id: string): string =>
   definitions.find((definition) => definition.id === id)?.name ?? texts.goneDefinition;
 
-export function periodOf({ from, until }: Pick<DelegationView, 'from' | 'until'>): string {
-  if (until === NEVER) return texts.openEnded(formatDay(from));
+export function periodOf({ from, until, isOpenEnded }: Pick<DelegationView, 'from' | 'until' | 'isOpenEnded'>): string {
+  if (isOpenEnded) return texts.openEnded(formatDay(from));
   return isMidnight(until)
     ? texts.period(formatDay(from), formatDay(until - 1))
     : texts.hours(formatDayOrInstant(from), formatInstant(until));
