@@ -2,7 +2,7 @@ import type { Instant } from '../../base/shared/brand';
 import { ownTopicOf } from '../../messaging/core/model';
 import type { Phrase } from '../../messaging/templates/phrase';
 import { REMINDER_INTERVAL_MS, type Step } from '../core/model';
-import { type Offer, reminderOffer, requestAgainOffer } from '../core/offers/offers';
+import { type ActionOffer, reminderOffer, requestAgainOffer } from '../core/offers/offers';
 import { actingRequester } from '../core/steps/stand-in';
 import { isUndecided } from '../core/steps/steps';
 import type { TurnTask } from '../core/turns/turn';
@@ -77,7 +77,7 @@ function reminderIn(
   { approval, row }: MessageSource,
   step: Step,
   at?: Instant,
-): Offer<'remind'> | undefined {
+): ActionOffer<'remind'> | undefined {
   const requester = actingRequester(approval);
   if (row.recipient !== requester || isForwarded(row) || endCheckOf(type, approval) === undefined) return undefined;
   if (outlastsStep(type) || !step.approvers.some(isUndecided)) return undefined;

@@ -159,15 +159,17 @@ const isOpenRenewal = ({ best }: Judged, approvalId: string): boolean =>
   best.some(({ id, end, follows }) => id === approvalId && end === undefined && follows !== undefined);
 
 /** A list shows an approval as approved if the verdict holds by it. On a space's page, its open renewal has that row. */
+function isRowWrong({ approvalId, state }: ListRow, series: Asked): boolean {
+  const { holds = false, by } = series.verdict ?? {};
+  const isHolder = holds && by === approvalId;
+  if (state !== 'approved' && state !== 'edited') return isHolder && !series.plan.direct;
+  return !isHolder && !(holds && isOpenRenewal(series, approvalId));
+}
+
 const rowPromises = (list: string, rows: readonly ListRow[], series: Asked): string[] =>
   rows.flatMap(({ approvalId, state }) => {
     if (!series.answers.has(approvalId) || isLapsing(series)) return [];
-    const isApproved = state === 'approved' || state === 'edited';
-    const { holds = false, by } = series.verdict ?? {};
-    const isHolder = holds && by === approvalId;
-    const mayBeApproved = isHolder || (holds && isOpenRenewal(series, approvalId));
-    const isWrong = isApproved ? !mayBeApproved : isHolder && !series.plan.direct;
-    return isWrong
+    return isRowWrong({ approvalId, state }, series)
       ? [`${list} shows ${series.plan.name} as ${state}, and its verdict is ${series.verdict?.state}`]
       : [];
   });

@@ -11,7 +11,7 @@ import { isRequestAgainDue, restartRefusal } from './restart-check';
 
 /**
  * Answers "may this person do this now?" by running the command's own check. Buttons, and sentences that promise an
- * action, take an `Offer`, which only this folder makes. So no surface offers what the rules would refuse.
+ * action, take an `ActionOffer`, which only this folder makes. So no surface offers what the rules would refuse.
  *
  * Whether it is the person's turn is another question, which `turns/` answers. Access to the subject isn't checked.
  */
@@ -19,12 +19,12 @@ import { isRequestAgainDue, restartRefusal } from './restart-check';
 declare const accepted: unique symbol;
 
 /** Proof that the rules accept this action, with what their check has found. */
-export type Offer<Action extends string, Found = unknown> = Found & { readonly [accepted]: Action };
+export type ActionOffer<Action extends string, Found = unknown> = Found & { readonly [accepted]: Action };
 
 /** The step in which the person can decide. */
-export type StepToDecide = Offer<'decide', OpenStep>;
+export type StepToDecide = ActionOffer<'decide', OpenStep>;
 type DecisionOffer = Seat & { readonly step: StepToDecide };
-export type UndoOffer = Offer<'withdraw', FoundDecision>;
+export type UndoOffer = ActionOffer<'withdraw', FoundDecision>;
 
 /** Without `at`, the time is the latest that the record knows of: see `knownTimeOf`. */
 type InStep = { readonly step: number; readonly at?: Instant };
@@ -36,8 +36,9 @@ export const ANY_TEXT = 'because';
 /** The result of a trial is discarded, so its events need no real number. */
 export const UNUSED_SEQUENCE = Number.MAX_SAFE_INTEGER;
 
-const offerIf = <Action extends string, Found>(checked: Result<Found, unknown>): Offer<Action, Found> | undefined =>
-  checked.ok ? (checked.value as Offer<Action, Found>) : undefined;
+const offerIf = <Action extends string, Found>(
+  checked: Result<Found, unknown>,
+): ActionOffer<Action, Found> | undefined => (checked.ok ? (checked.value as ActionOffer<Action, Found>) : undefined);
 
 /**
  * Messages are drawn without a clock. `withDelegationsAt` gives their open steps the present time as `staffedAt`, and
@@ -103,7 +104,7 @@ export function reminderOffer(
   approval: Approval,
   by: CommandCaller,
   { step, at = knownTimeOf(approval, step) }: InStep,
-): Offer<'remind'> | undefined {
+): ActionOffer<'remind'> | undefined {
   return approval.status === 'pending' ? offerIf(checkReminder(approval, { by, step }, at)) : undefined;
 }
 
@@ -112,7 +113,7 @@ export function reassignOffer(
   approval: Approval,
   id: PersonId,
   { step, at = knownTimeOf(approval, step) }: InStep,
-): Offer<'reassign'> | undefined {
+): ActionOffer<'reassign'> | undefined {
   if (approval.status !== 'pending' || isExternal(id)) return undefined;
   const command = { type: 'reassign', by: { id }, step, from: id, to: ANYONE, active: true, reason: ANY_TEXT } as const;
   return offerIf(checkReassignment(approval, command, at));
@@ -122,7 +123,7 @@ export const questionOffer = (
   approval: Approval,
   by: PersonId,
   { step, at = knownTimeOf(approval, step) }: InStep,
-): Offer<'ask'> | undefined =>
+): ActionOffer<'ask'> | undefined =>
   offerIf(askQuestion(approval, { type: 'ask', by, step, comment: ANY_TEXT }, { at, sequence: UNUSED_SEQUENCE }));
 
 /** `question` is the sequence of the event that asked it. */
@@ -130,18 +131,21 @@ export function answerOffer(
   approval: Approval,
   by: PersonId | undefined,
   question: { readonly sequence: number; readonly at: Instant } | undefined,
-): Offer<'answer'> | undefined {
+): ActionOffer<'answer'> | undefined {
   if (by === undefined || question === undefined) return undefined;
   const command = { type: 'answer', by, question: question.sequence, comment: ANY_TEXT } as const;
   return offerIf(answerQuestion(approval, command, { at: question.at, sequence: UNUSED_SEQUENCE }));
 }
 
 /** Restart, on Baton's pages. */
-export const restartOffer = (approval: Approval, by: CommandCaller): Offer<'restart'> | undefined =>
-  restartRefusal(approval, by) === undefined ? ({} as Offer<'restart'>) : undefined;
+export const restartOffer = (approval: Approval, by: CommandCaller): ActionOffer<'restart'> | undefined =>
+  restartRefusal(approval, by) === undefined ? ({} as ActionOffer<'restart'>) : undefined;
 
 /** Request again, in a message or a list. Unlike Restart, it never replaces an approval that is going well. */
-export function requestAgainOffer(approval: Approval, id: PersonId | undefined): Offer<'request-again'> | undefined {
+export function requestAgainOffer(
+  approval: Approval,
+  id: PersonId | undefined,
+): ActionOffer<'request-again'> | undefined {
   if (id === undefined || isExternal(id) || !isRequestAgainDue(approval, id)) return undefined;
-  return restartOffer(approval, { id }) && ({} as Offer<'request-again'>);
+  return restartOffer(approval, { id }) && ({} as ActionOffer<'request-again'>);
 }

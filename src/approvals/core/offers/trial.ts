@@ -2,7 +2,7 @@ import type { Instant } from '../../../base/shared/brand';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { decide } from '../decide';
 import type { Approval } from '../model';
-import { type Offer, UNUSED_SEQUENCE } from './offers';
+import { type ActionOffer, UNUSED_SEQUENCE } from './offers';
 
 /** Offers for any command, found by trying it. This loads the whole engine, so clicks in Slack use only `offers.ts`. */
 
@@ -16,5 +16,5 @@ export const commandOffer = <Command extends ApprovalCommand>(
   approval: Approval,
   command: Command,
   at: Instant,
-): Offer<Command['type']> | undefined =>
-  trialRefusal(approval, command, at) === undefined ? ({} as Offer<Command['type']>) : undefined;
+): ActionOffer<Command['type']> | undefined =>
+  trialRefusal(approval, command, at) === undefined ? ({} as ActionOffer<Command['type']>) : undefined;

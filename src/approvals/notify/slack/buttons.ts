@@ -9,7 +9,7 @@ import { DEFAULT_BEHAVIOR } from '../../../messaging/workspaces/model';
 import type { Subject } from '../../../site/subjects/core/model';
 import { isDecisionOffered, needsComment } from '../../core/commands/checks';
 import type { DecisionKind, Step } from '../../core/model';
-import type { Offer, StepToDecide, UndoOffer } from '../../core/offers/offers';
+import type { ActionOffer, StepToDecide, UndoOffer } from '../../core/offers/offers';
 import { DECISION_LABEL } from '../../core/verdict/labels';
 import type { Listing } from '../../core/verdict/series';
 import { CONFIRM_TITLE, confirmText } from '../words/changed';
@@ -42,17 +42,17 @@ export type OfferedActions = {
   readonly ends?: Listing['ends'];
   /** The reader's time zone, because Slack doesn't format times in a confirmation. */
   readonly timeZone?: string;
-  readonly reassign?: Offer<'reassign'>;
-  readonly ask?: Offer<'ask'>;
-  readonly answer?: Offer<'answer'>;
+  readonly reassign?: ActionOffer<'reassign'>;
+  readonly ask?: ActionOffer<'ask'>;
+  readonly answer?: ActionOffer<'answer'>;
   /** Leads from a notice back to the request, in the "Read and decide" dialog. */
   readonly review?: StepToDecide;
   readonly undo?: UndoOffer;
-  readonly remind?: Offer<'remind'>;
+  readonly remind?: ActionOffer<'remind'>;
   /** Whether an action has failed is in its own row, and the notice ends with that. */
   readonly retry?: boolean;
   /** `isEarly` is set if Baton would request approval by itself later. */
-  readonly restart?: Offer<'request-again'> & { readonly endsEarlier: boolean; readonly isEarly?: boolean };
+  readonly restart?: ActionOffer<'request-again'> & { readonly endsEarlier: boolean; readonly isEarly?: boolean };
   readonly checkAccess?: boolean;
   /** Leaves only the link to the subject. */
   readonly isLinkOnly?: boolean;
@@ -102,7 +102,8 @@ export function messageButtons(
       ends,
       timeZone,
     });
-  const buttonIf = (offer: Offer<string> | undefined, id: ButtonId): Button[] => (offer ? [button(id, token)] : []);
+  const buttonIf = (offer: ActionOffer<string> | undefined, id: ButtonId): Button[] =>
+    offer ? [button(id, token)] : [];
   const undoButtons = undo ? [undoButton(subject, token)] : [];
   const forms = [...commentButtons(step, token), ...buttonIf(ask, 'ask-question')];
   if (outside) return [...offered.map(toButton), ...undoButtons, ...menuIfAny(forms)];
@@ -176,7 +177,7 @@ export const reviewButton = (subject: Subject, token: string, behavior: SlackBeh
   text: label('Review'),
 });
 
-export const remindButton = (subject: Subject, token: string, _offer: Offer<'remind'>): Button =>
+export const remindButton = (subject: Subject, token: string, _offer: ActionOffer<'remind'>): Button =>
   button('remind', token, `Remind everyone who hasn’t decided on ${shortNameOf(subject)}`);
 
 export function restartButton(
