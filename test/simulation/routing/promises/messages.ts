@@ -105,9 +105,13 @@ function buttonPromises(seen: SeenMessage, work: WorkEvidence): string[] {
   // A lead who was asked for an assignee can choose one for as long as nobody holds the work.
   const isUnassigned = asks.some(({ kept }) => kept?.search !== undefined && kept.holder === undefined);
   const mayStillAssign = isUnassigned && /^(Not assigned yet|Assignee needed)$/.test(seen.headline);
+  // An assignee who hears that an edit has made their work urgent can accept it there, until someone has.
+  const mayStillAccept =
+    row.topic === 'misplaced' &&
+    asks.some(({ kept }) => kept?.holder?.id === seen.handle && kept.search?.paging !== undefined);
   return brokenOf({
     'is obsolete, and still has buttons':
-      !isOpen && !mayStillAssign && (mayAnswer || (!isOwn && seen.buttons.includes('reassign'))),
+      !isOpen && !mayStillAssign && !mayStillAccept && (mayAnswer || (!isOwn && seen.buttons.includes('reassign'))),
     'is open, and has no buttons': isOpen && !mayAnswer && !seen.buttons.includes('check-access'),
   });
 }
