@@ -61,6 +61,8 @@ describe('a new site', () => {
       expect.stringMatching(/^"Budget","1","Manager","18\d","","1","2",/),
       expect.stringMatching(/^"Budget","2","Finance","","","0","1",/),
     ]);
+    // Until an hour after the reminder, no one is offered another.
+    await story.hours(1);
     await page.getByRole('link', { name: '1 open in Budget, 2. Finance' }).click();
     await page.getByRole('button', { name: 'Step: 2. Finance' }).waitFor();
     await page.getByRole('checkbox', { name: 'Select =Gifts' }).check();

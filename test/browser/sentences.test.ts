@@ -377,3 +377,11 @@ it('doesn’t save “One of them” once a step has one approver, and the choic
   await focusOn(button(page, 'Edit Sign-off'));
   expect(accepted(await story.admin('definitions/get', { id })).form.steps[0]?.quorum).toEqual({ type: 'all' });
 });
+
+it('doesn’t say that voters can request changes', async () => {
+  const vote = { options: [{ name: 'Tuesday' }, { name: 'Thursday' }] };
+  const steps = [step(['ben'], { allow: { requestChanges: true } }), step(['cleo'], { name: 'Day', vote })];
+  const page = await open(`approvals/${await checkout.define('Release day', steps)}`);
+
+  await page.getByText('approvers can request changes except in a vote').waitFor();
+});

@@ -47,6 +47,7 @@ it.each<[string, string, Case]>([
   ['Cancelled', 'quiet', { state: 'cancelled', outdated: true }],
   ['Approved', 'good', { state: 'approved' }],
   ['Version 2 is approved', 'good', APPROVED],
+  ['Approved (direct request)', 'quiet', { ...APPROVED, isBesideDefinition: true }],
   ['Approved, renewal open', 'good', { ...APPROVED, hasOpenRenewal: true }],
   ['Renewal: Waiting for Ben', 'waiting', { ...turn('decide', ['Ben']), isRenewal: true }],
   [`Approved, final at ${formatTime(LATER)}`, 'waiting', { ...APPROVED, final: { at: LATER } }],

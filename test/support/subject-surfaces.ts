@@ -65,6 +65,10 @@ const panel: Surface = async ({ story }, place) => {
   return stateIn(...ofSubject);
 };
 
+/** Open work has a row, whatever the page's state is. */
+const isOpenDirectRequest = ({ definition, open }: SpaceRows['rows'][number]): boolean =>
+  definition.id === 'def-direct' && open !== undefined;
+
 const loadSpace = async (story: Story, filter: object = {}) =>
   accepted(await story.inSpace<SpaceRows>('space-approvals', 'space/approvals', 'ada', filter));
 
@@ -109,8 +113,12 @@ export const SURFACES: Readonly<Record<string, Readonly<Record<string, Surface>>
     }),
   },
   'space-approvals': {
-    'space’s row': only('page', async ({ story, definitionId }) =>
-      stateIn(...(await loadSpace(story, { definitionId })).rows.map((row) => badgeOf(row, NAMES).label)),
+    'space’s row': only('page', async ({ story }) =>
+      stateIn(
+        ...(await loadSpace(story)).rows
+          .filter((row) => !isOpenDirectRequest(row))
+          .map((row) => badgeOf(row, NAMES).label),
+      ),
     ),
     'space’s filters': only('page', async ({ story, definitionId }) => {
       const found = await statesFound(

@@ -42,7 +42,7 @@ export type KeptOfApproval = {
   listing: {
     _:
       | 'replacedBy setAside isRenewed isRequestedAgain isRetired isFollowedUp turnChange hasOverrulingChanged'
-      | 'voidBaselines movedTo movedToId comparedVersion sameTextIn renewal';
+      | 'voidBaselines movedTo movedToId comparedVersion sameTextIn renewal isBesideDefinition';
     renews: 'id validUntil state';
     ends: 'count id startedAt';
     earlier: 'id validUntil hasEnded version';

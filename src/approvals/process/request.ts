@@ -160,6 +160,7 @@ export async function checkRestart(
   const { requester } = next;
   const definitionId = former.definition.id;
   const found = await findRestartDefinition(deps, former, requester);
+  if (!found.ok && found.error === 'definition-gone') return err(DEFINITION_ARCHIVED);
   if (!found.ok) return err(definitionRefusal(found.error, state.subject).message);
 
   const definition = found.value;
@@ -186,6 +187,7 @@ export function findRestartDefinition(
   return findDefinition(deps, { requester, input: { definitionId: definition.id, chosen, mustApprove } });
 }
 
+const DEFINITION_ARCHIVED = 'The definition was archived. Request approval with another one under Approvals.';
 const QUORUM_IS_SET = { field: 'mustApprove', code: 'invalid', message: 'The definition sets who must approve.' };
 const NOTE_TOO_LONG = { field: 'note', code: 'invalid', message: 'Shorten the note to 2,000 characters.' };
 

@@ -46,6 +46,8 @@ export const listing = optionalLazy(() =>
         state: z.enum(['approved', 'outdated', 'lapsed', 'replaced']),
       }),
     ),
+    /** Set on a closed direct request if its subject's state comes from a definition. */
+    isBesideDefinition: optionalTrue,
     /** Set if this approval is valid for a limited time, and a newer one is approved and final. */
     isRenewed: optionalTrue,
     /** Set if a newer approval, other than a renewal, was started after this one expired or lapsed. */

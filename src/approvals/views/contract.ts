@@ -270,6 +270,8 @@ export type ApprovalView = {
   isRenewal?: true;
   /** Set on that earlier approval while its renewal is open. */
   hasOpenRenewal?: true;
+  /** Set on a closed direct request if the subject's state comes from a definition. */
+  isBesideDefinition?: true;
   /** A sentence that says why Baton didn't ask the approvers about an edit. */
   notRenewed?: string;
   /** Set while Baton can't read the subject. Says how to give it access. */

@@ -20,6 +20,7 @@ type TurnsView = Pick<
   | 'renewsAt'
   | 'isRenewal'
   | 'hasOpenRenewal'
+  | 'isBesideDefinition'
   | 'notRenewed'
   | 'unreadable'
   | 'sections'
@@ -38,6 +39,7 @@ export function toTurnsView(approval: Approval, viewer?: PersonId): TurnsView {
     wait: waitOf(approval),
     renewsAt: awaitsEditRenewal(approval) ? editRenewalAt(approval) : undefined,
     ...renewalViewOf(approval),
+    isBesideDefinition: approval.listing?.isBesideDefinition,
     notRenewed: obstacleText(approval) ?? (awaitsRequest(approval) ? notRenewedText(approval) : undefined),
     unreadable:
       unreadable && (status === 'pending' || status === 'approved') ? unreadableAdvice[subject.kind] : undefined,

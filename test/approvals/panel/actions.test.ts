@@ -109,7 +109,7 @@ describe('a restart', () => {
 
   const never = step({ when: { op: 'is', fact: 'project', values: ['NONE'] } });
   it.each<[string, object, string]>([
-    ['the definition is gone', { definitions: [] }, 'This approval definition no longer exists.'],
+    ['the definition is gone', { definitions: [] }, 'The definition was archived.'],
     [
       'the definition is not offered on the work item',
       { definitions: [definition({ scope: { type: 'chosen', projects: ['SHOP'], spaces: [] } })] },

@@ -167,6 +167,8 @@ it('shows what the workflow rule answers on every surface, through the life of a
   await askCleoDirectly();
   await acceptDirectly();
   await expectEverywhere('rejected, with an accepted direct request', 'rejected');
+  const direct = (await story.look(RETURN_POLICY)).approvals.filter(({ isDirect }) => isDirect);
+  expect.soft(direct.map(({ isBesideDefinition }) => isBesideDefinition)).toEqual([true, true]);
   const afterRejection = watchNotices();
   await reachDay(30);
   await reachDay(31);

@@ -136,12 +136,13 @@ const isRanked = (stage: ListStage): stage is RankedStage => Object.hasOwn(RANKS
 
 /**
  * The approval's stage on its space's page, where a series has one row. An open renewal has that row, but in the stage
- * of the approval that it renews. If it ends unanswered, it gives the row back.
+ * of the approval that it renews. If it ends unanswered, it gives the row back. A closed direct request has
+ * none beside a definition, or it would count a rejected page as approved.
  */
 export function rankedStageOf(approval: Approval): RankedStage | undefined {
   const stage = stageOf(approval);
-  const { replacedBy, renews } = approval.listing ?? {};
-  if (!isRanked(stage) || replacedBy !== undefined) return undefined;
+  const { replacedBy, renews, isBesideDefinition } = approval.listing ?? {};
+  if (!isRanked(stage) || replacedBy !== undefined || isBesideDefinition) return undefined;
   if (renews === undefined || approval.status === 'approved') return stage;
   return approval.status === 'pending' && renews.state !== 'replaced' ? renews.state : undefined;
 }

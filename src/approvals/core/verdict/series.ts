@@ -15,6 +15,7 @@ import {
   holdsIn,
   overrulerOf,
   seriesOf,
+  shownVerdictsOf,
   successorsOf,
   unansweredRenewalsIn,
   verdictOf,
@@ -66,6 +67,7 @@ export function listingsInSeries(
       failed: failedRequestAfter(approval, sorted),
       isFollowedUp: isFollowedUp(approval, sorted) || undefined,
       isRenewed: isRenewed(approval, sorted) || undefined,
+      isBesideDefinition: isBesideDefinition(approval, sorted) || undefined,
       isRequestedAgain: successors.get(id)?.some((other) => startedAfterEnd(approval, other)) || undefined,
     };
   };
@@ -94,6 +96,11 @@ function renewalNotesOf(approval: Approval, series: readonly Approval[]): Pick<L
   const state = verdict === 'approved' || verdict === 'outdated' || verdict === 'lapsed' ? verdict : 'replaced';
   return { renewal, renews: { id, validUntil, state } };
 }
+
+const isBesideDefinition = ({ definition, status }: Approval, onSubject: readonly Approval[]): boolean =>
+  isDirect(definition) &&
+  status !== 'pending' &&
+  shownVerdictsOf(onSubject, AS_RECORDED).some(({ approval }) => !isDirect(approval.definition));
 
 const isRenewed = (approval: Approval, onSubject: readonly Approval[]): boolean =>
   approval.status === 'approved' &&
@@ -184,6 +191,7 @@ function listingKey(listing: Listing = {}): string {
     isRenewed,
     setAside,
     listing.renewal,
+    listing.isBesideDefinition,
     listing.renews?.state,
     ends?.id,
     ends?.count,

@@ -200,6 +200,8 @@ function countingHeading(approval: ApprovalView, reader: HeadingReader): Heading
     const facts = [...winners, versionFact(approval), request, validity];
     return { tone: 'warning', label: passedTexts(approval).edited, facts };
   }
+  if (approval.isBesideDefinition)
+    return { tone: 'quiet', label: texts.approvedDirectly, facts: [versionFact(approval), request] };
   if (approval.hasOpenRenewal) {
     const label = texts.renewing(approval.byRule ? texts.byRule : passedTexts(approval).approved());
     return { tone: 'good', label, facts: [...winners, versionFact(approval), request, validity] };

@@ -66,7 +66,7 @@ type DelegationProps = {
   edit: () => void;
 };
 
-const TONES = { active: 'good', coming: 'waiting', ended: 'quiet' } as const;
+const TONES = { active: 'good', coming: 'waiting', ended: 'quiet', cancelled: 'quiet' } as const;
 
 function Delegation({ delegation, hasEnded, people, definitions: known, edit }: DelegationProps): ReactElement {
   const remove = useChange('delegations/remove', {
@@ -75,7 +75,8 @@ function Delegation({ delegation, hasEnded, people, definitions: known, edit }: 
     outdates: ['absence/duties'],
   });
   const { id, isByLead, enteredBy, to, definitions } = delegation;
-  const state = hasEnded ? 'ended' : delegation.state;
+  const endState = delegation.state === 'coming' ? 'cancelled' : 'ended';
+  const state = hasEnded ? endState : delegation.state;
   const title = to.length === 0 ? texts.noDelegate : texts.delegates(to.map(people.nameOf).join(', '));
   const own = to.length === 0 ? texts.keepsApprovals : texts.allApprovals;
   const absence = isByLead ? texts.byLead : own;

@@ -33,10 +33,11 @@ export function arrangeCards(view: Approvals, shownIds: readonly string[]): read
   return [...kept, ...added.sort((one, other) => rankOf(one) - rankOf(other) || other.startedAt - one.startedAt)];
 }
 
-/** Approvals that await the viewer come first, then those that wait for others, then the rest. */
+/** Approvals that await the viewer come first, then those that wait for others, then those that give the subject's state. */
 function rankOf(approval: ApprovalView): number {
   // Request again after a rejection is an offer, which mustn't come before a decision.
   const isOnlyOffered = approval.state === 'rejected' && approval.turns.length === 0;
   if (awaitsViewer(approval) && !isOnlyOffered) return 0;
-  return approval.state === 'pending' || approval.turns.length > 0 ? 1 : 2;
+  if (approval.state === 'pending' || approval.turns.length > 0) return 1;
+  return approval.isBesideDefinition ? 3 : 2;
 }

@@ -41,6 +41,7 @@ export const headingTexts = {
     notFinal: 'Vote closed, not final yet',
     edited: 'Vote closed, changed since',
   },
+  approvedDirectly: 'Approved (direct request)',
   renewing: (approved: string) => `${approved}, renewal open`,
   renewal: (progress: string) => `Renewal: ${progress}`,
   byRule: 'Approved by rule',

@@ -14,7 +14,7 @@ export const delegationTexts = {
   add: 'Set as away',
   noDelegate: 'Away, no delegate',
   delegates: (names: string) => `${names} can decide for you`,
-  states: { active: 'Active', coming: 'Upcoming', ended: 'Ended' },
+  states: { active: 'Active', coming: 'Upcoming', ended: 'Ended', cancelled: 'Cancelled' },
   period: (first: string, last: string) => `${first} through ${last}`,
   hours: (from: string, until: string) => `${from} until ${until}`,
   byLead: 'Entered by a lead. New work in their pools goes to others.',

@@ -5,7 +5,7 @@ import { stuckStepText } from '../../../../src/approvals/core/words';
 import { plan } from '../../../../src/approvals/notify/planning/plan';
 import { toVoteView } from '../../../../src/approvals/views/approval-view';
 import { allowedActionsOf } from '../../../../src/approvals/views/may-view';
-import { inSlack, noticeTo } from '../../../support/approval-messages';
+import { inChannel, inSlack, noticeTo } from '../../../support/approval-messages';
 import { ADA, BEN, CLEO, decision, OLGA, RITA, step, vote } from '../../../support/builders';
 import { ADMIN, addition, asker, inactive, staffing, voteClosing, voteFor } from '../../../support/commands';
 import { START } from '../../../support/fake-ports';
@@ -66,6 +66,13 @@ it.each(['vote-turn', 'vote-closable'] as const)('says in the notice "%s" how it
   expect(wordsOf(inSlack(next, noticeTo(topic, { recipient: DEV, round: 0 })))).toMatch(
     /^You closed the vote.*“Lisbon” and “Oslo” were tied\. You chose “Oslo”\./s,
   );
+});
+
+it('says in a channel that all votes are in, and that the moderator is next', () => {
+  const words = wordsOf(inChannel(played(offsite(), ...TIED, voteFor(CLEO, 0)).next));
+
+  expect(words).toMatch(/All votes are in\. Waiting for .* to close the vote\./);
+  expect(words).not.toContain('No approver is left');
 });
 
 describe('a moderator who can’t decide', () => {
