@@ -168,6 +168,8 @@ describe('Slack', () => {
     const posts = story.sandbox.slack.messages(TEAM).length;
     await run();
     const calls = validations();
+    // Two runs in one minute would also meet the stand-in's own limit.
+    story.sandbox.clock.advance(60_000);
     story.sandbox.faults.add([{ at: 'slack:blocks.validate', kind: 'rate-limited', retryAfterSeconds: 30, skip: 5 }]);
     await run();
     expect((await read()).isRunning).toBe(true);

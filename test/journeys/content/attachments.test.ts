@@ -178,7 +178,7 @@ describe('the watched files', () => {
 
   it.each([
     [[], 'rejected'],
-    [['-quote.pdf', '+quote.pdf'], 'approved'],
+    [['-quote.pdf', '+quote.pdf'], 'accepted'],
   ])('after a rejection and the edits %j, leave a second direct request %s', async (edits, state) => {
     const story = await ask([]);
     await story.cancel('ada');
