@@ -57,7 +57,7 @@ export async function askWorkflowRule({ story, definitionId }: Site): Promise<st
 
 /** The cards of closed approvals that aren't folded away, or else those of the open ones. */
 const panel: Surface = async ({ story }, place) => {
-  const { approvals, earlier } = await story.look(place, 'dev');
+  const { approvals, earlier = [] } = await story.look(place, 'dev');
   const cards = approvals.filter(({ id, isDirect }) => !isDirect && !earlier.includes(id));
   const headings = cards.map((card) => headingOf(card, { viewer: PEOPLE.dev.accountId, ...NAMES }).label);
   // A renewal's card says where the renewal stands.

@@ -17,6 +17,8 @@ import { DEFAULT_BEHAVIOR } from '../../../src/messaging/workspaces/model';
 import { inChannel, inSlack } from '../../support/approval-messages';
 import { crowd, notification, RITA } from '../../support/builders';
 import { ADMIN, addition, asker, question, reassignment, reminder, shelving } from '../../support/commands';
+import { fakeClock } from '../../support/fake-ports';
+import { storedOf } from '../../support/running-approvals';
 import { actionsOf } from '../../support/slack-reading';
 
 /** Reads what each surface offers, as the commands that a person would send by taking the offer. */
@@ -107,7 +109,9 @@ const requestsIn = ({ id: record, steps }: Approval) =>
 const noticesIn = (approval: Approval) =>
   [
     ...turnNoticesOf(approval).map(({ notice }) => notice),
-    ...approval.steps.map((_, step) => ({ kind: 'notice', topic: 'not-delivered', step, recipient: RITA, round: 0 })),
+    ...approval.steps.map(
+      (_, step) => ({ kind: 'notice', topic: 'not-delivered', step, recipient: RITA, round: 0 }) as const,
+    ),
   ].map((planned) => notification({ ...planned, key: `${approval.id}:0`, record: approval.id }));
 
 const anyQuestionFor = ({ questions = [] }: Approval, click: Click): readonly Click[] => [
@@ -115,18 +119,20 @@ const anyQuestionFor = ({ questions = [] }: Approval, click: Click): readonly Cl
   ...questions.map(({ sequence }) => ({ ...click, question: sequence })),
 ];
 
+const NO_OUTSIDERS = { fetchAccess: () => Promise.reject(new Error('the walk checks no access')) };
+
 async function homeOf({ approval, at }: Moment, by: AccountId): Promise<readonly Offered[]> {
   const rows = [...requestsIn(approval), ...noticesIn(approval)].filter(({ recipient }) => recipient === by);
   const inbox = await createInbox({
-    clock: { now: () => at },
+    clock: fakeClock(at),
     notifications: { loadOpenRequests: async () => rows },
     queries: {
-      loadListed: async () => [{ state: approval }],
+      loadListed: async () => [storedOf(approval)],
       listOpenRequests: async () => (approval.status === 'pending' && approval.requester === by ? [approval] : []),
     },
     remarks: { loadComments: async () => new Map(), loadChangeRequestComment: async () => undefined },
   })(by);
-  const { tasks, requests } = inboxItems(inbox, by, undefined, DEFAULT_BEHAVIOR);
+  const { tasks, requests } = inboxItems(inbox, by, NO_OUTSIDERS, DEFAULT_BEHAVIOR);
   return [
     ...tasks.flatMap(({ shownWith }, n) => {
       const click = { by, step: inbox.waiting[n]?.index ?? -1 };
@@ -135,7 +141,7 @@ async function homeOf({ approval, at }: Moment, by: AccountId): Promise<readonly
     ...requests.flatMap(({ shownWith }) =>
       shownWith('yes')
         .buttons(DEFAULT_BEHAVIOR)
-        .flatMap((button) => offeredBy(idsOf([button]), [{ by, step: Number(button.value?.split('#')[1]) }])),
+        .flatMap((button) => offeredBy(idsOf([button]), [{ by, step: Number(Object(button).value?.split('#')[1]) }])),
     ),
   ];
 }
@@ -203,12 +209,18 @@ export const SURFACES = {
     ),
 
   'approver row'({ approval, at }) {
-    const context = { at, may: {}, words: {}, noticeOf: () => undefined, commentOf: () => undefined };
+    const context = {
+      at,
+      may: allowedActionsOf(approval, asker(RITA), at),
+      words: { reason: String },
+      noticeOf: () => undefined,
+      commentOf: () => undefined,
+    };
     return toApprovalView(approval, context).steps.flatMap(({ approvers, vote }, step) =>
       approvers.flatMap(({ id: holder, delegates }) =>
         delegates.map(({ id }) => {
           const command = deciding(vote ? 'vote' : 'approve')({ by: id as AccountId, step });
-          return { name: 'can decide too', holder, commands: [{ ...command, verified: [holder] }] };
+          return { name: 'can decide too', holder, commands: [{ ...command, verified: [holder as PersonId] }] };
         }),
       ),
     );

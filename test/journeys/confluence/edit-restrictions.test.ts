@@ -60,7 +60,7 @@ it('catches up and resolves the notice once Baton may edit the page', async () =
 it.each([
   ['Approval outdated', () => story.editPage(place.id, ADA, { text: 'Nothing can be returned.' })],
   // The approval lapses, and its renewal starts.
-  ['Waiting for 1 approver', () => story.hours(25)],
+  ['Approval no longer valid', () => story.hours(25)],
 ])('says “%s” on a page that was restricted after its approval, and reports the other marks', async (title, change) => {
   await start();
   await approve();
