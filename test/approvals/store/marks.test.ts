@@ -81,7 +81,7 @@ describe('marking a subject’s approvals', () => {
     ['drops a rejection of earlier text', [about(REJECTED, 'old', 1), about(PENDING, 'new', 2)], ['waiting']],
     ['keeps one of two outdated ones', [outdated, outdated], ['outdated']],
     ['keeps an outdated one if the newer is canceled', [outdated, direct(CANCELLED)], ['outdated']],
-    ['keeps an outdated one beside a definition’s approval', [outdated, APPROVED], ['outdated', 'approved']],
+    ['drops a closed one beside a definition’s approval', [outdated, APPROVED], ['approved']],
     [
       'keeps a rejection of the same text',
       [about(REJECTED, 'old', 1), about(APPROVED, 'old', 2)],
