@@ -51,6 +51,13 @@ describe('the approvals panel', () => {
     expect(arrangeCards({ approvals }, [])).toEqual([mine, approval('new'), old, closed]);
   });
 
+  it('puts a definition’s rejection above a newer direct request that was approved', () => {
+    const rejected = approval('rejected', { state: 'rejected' });
+    const direct = approval('direct', { state: 'approved', startedAt: NOW + 1, isBesideDefinition: true });
+
+    expect(arrangeCards({ approvals: [direct, rejected] }, [])).toEqual([rejected, direct]);
+  });
+
   it('keeps the card of a replaced approval only while it stands above the viewer’s buttons', () => {
     const mine = approval('mine', { may: { ...nothing, resubmit: { step: 0 } } });
     const view = { approvals: [approval('new'), mine, approval('old', { state: 'approved' })], earlier: ['old'] };

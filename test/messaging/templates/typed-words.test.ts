@@ -108,7 +108,7 @@ it('keeps a title short', () => {
   expect(renderMail(requestWith({ comment: LONGEST }), reader).text).not.toContain('final');
 });
 
-it('keeps the quotation marks in a comment that has one line for the whole message', () => {
+it('puts typed words on one line, in quotation marks, in a mention in Jira or Confluence', () => {
   const question = USES.find(({ use }) => use.startsWith('{{question}}'))?.saying('a\nb');
   expect(question && renderMention(question, READER)).toContain('“a b”');
 });
