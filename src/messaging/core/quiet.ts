@@ -40,12 +40,14 @@ export function deferForQuietHours(row: Notification, until: Instant | undefined
   }
   if (until === undefined || row.retryAt >= until) return row;
 
-  const { progress } = row;
-  const isFallback = progress.status === 'pending' && progress.fallback !== undefined;
-  const hasStarted = row.claim !== undefined || row.attempts > 0 || isFallback;
+  const hasStarted = row.claim !== undefined || row.attempts > 0 || hasFailedInSlack(row);
   const mayWait = isUnsent(row) && !hasStarted && row.recipient !== undefined;
   return mayWait ? { ...row, retryAt: until, waitsFor: 'quiet-hours' } : row;
 }
+
+/** The email to a person without a Slack user is a fallback too, but it is their first attempt. */
+export const hasFailedInSlack = ({ progress, slack }: Notification): boolean =>
+  progress.status === 'pending' && progress.fallback !== undefined && slack !== undefined;
 
 /**
  * Whether a request that was held back has yet to be tried. When quiet hours end, it first waits to see whether it

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { SlackTeamId, SlackUserId } from '../../../src/base/shared/brand';
 import { deferForQuietHours, quietUntil } from '../../../src/messaging/core/quiet';
 import { createPreferences, quietHoursEnd } from '../../../src/messaging/delivery/preferences';
 import { ADA, notification } from '../../support/builders';
@@ -53,15 +54,25 @@ describe('quiet hours', () => {
 
 describe('a notification checked against quiet hours', () => {
   const until = START + HOUR;
+  const READER = { team: 'T1' as SlackTeamId, user: 'U1' as SlackUserId };
 
   it('waits until quiet hours end', () => {
     expect(deferForQuietHours(notification(), until).retryAt).toBe(until);
   });
 
+  it('waits if it goes by email because its reader has no Slack user', () => {
+    const row = notification({ slack: undefined, progress: { status: 'pending', fallback: 'no-slack-user' } });
+
+    expect(deferForQuietHours(row, until)).toMatchObject({ retryAt: until, waitsFor: 'quiet-hours' });
+  });
+
   it.each([
     ['was already attempted', notification({ attempts: 1 })],
     ['was already sent', notification({ progress: { status: 'sent' } })],
-    ['falls back to email', notification({ progress: { status: 'pending', fallback: 'no-slack-user' } })],
+    [
+      'has failed in Slack',
+      notification({ slack: READER, progress: { status: 'pending', fallback: 'slack-unavailable' } }),
+    ],
     ['is claimed', notification({ claim: { doing: 'post', until: START } })],
     ['is due later anyway', notification({ retryAt: until + 1 })],
   ])('does not wait if it %s', (_what, row) => {

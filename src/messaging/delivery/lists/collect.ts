@@ -10,7 +10,7 @@ import type { Access } from '../../../site/subjects/core/access';
 import { type ListRef, MAX_SINGLE_MESSAGES, type Notification } from '../../core/model';
 import { type ListEntry, type Notifier, type Snapshot, urgencyOf } from '../../core/notifier';
 import { markClaimed } from '../../core/progress';
-import { unlessNearDeadline } from '../../core/quiet';
+import { hasFailedInSlack, unlessNearDeadline } from '../../core/quiet';
 import { toStoredAccess } from '../../core/stored-access';
 import { judgeOutage } from '../../core/waiting';
 import { toDeliveryTasks } from '../due';
@@ -113,9 +113,9 @@ export function createCollector(deps: CollectorDeps) {
     const snapshot = await loadSnapshot(row.record);
     const entry = snapshot && listEntryOf(row, snapshot, clock.now());
     if (snapshot === undefined || entry === undefined) return 'alone';
-    // Quiet hours hold a row back only on its first route, not during a fallback.
-    const isFallback = row.progress.status === 'pending' && row.progress.fallback !== undefined;
-    if (!isFallback && unlessNearDeadline(quietUntil, snapshot.deadlineOf?.(row)) !== undefined) return 'quiet';
+    // Quiet hours hold back only a row's first attempt.
+    if (!hasFailedInSlack(row) && unlessNearDeadline(quietUntil, snapshot.deadlineOf?.(row)) !== undefined)
+      return 'quiet';
 
     return checkReader(row, snapshot, entry).catch((error: unknown) => {
       if (error instanceof UnavailableError) return { row, snapshot, outage: error };
