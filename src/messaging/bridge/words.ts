@@ -14,8 +14,8 @@ export type SlackRefusal =
   | 'log-in-to-decide';
 
 /** In mrkdwn. The reader may be asked by their address, and have no account to link. */
-export const NO_LIST_WITHOUT_LINK = `You don’t need an Atlassian account to decide on a request that was sent to you. Find it in this app’s *Messages* tab, or in your email.
-If you have an Atlassian account, type \`${APP_COMMAND} link\` in any channel to link it. Baton can then list what waits for you.`;
+export const NO_LIST_WITHOUT_LINK = `Requests may be waiting for you, but Baton can’t list them here. Find them in this app’s *Messages* tab, or in your email.
+If you have an Atlassian account, type \`${APP_COMMAND} link\` in any channel to link it, and Baton lists them. If you have none, you don’t need one to decide.`;
 
 /** For a reader who may have no Atlassian account, such as an external approver. */
 const DECIDE_OUTSIDE_SLACK = 'Decide in Jira or Confluence, or use the link in Baton’s email if you got one.';

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_SETTINGS } from '../../../src/messaging/workspaces/settings';
 import { APP_ID } from '../../support/atlassian-twins';
+import { slackUser } from '../../support/help-desk';
 import { type AskedOutsider, type Asking, adfOf, askOutsider, OUTSIDERS } from '../../support/outsiders';
 import { actionsOf, buttonsOf, wordsOf } from '../../support/slack-reading';
-import { accepted, PEOPLE, type Story } from '../../support/story';
+import { accepted, PEOPLE, type Story, TEAM } from '../../support/story';
 
 const EXTERNAL = { asks: { type: 'external', emails: [OUTSIDERS.pat.email] }, outsiders: undefined };
 const breakDown = (story: Story, at: string) => story.sandbox.faults.add([{ at, kind: 'server-error', times: 999 }]);
@@ -104,4 +105,16 @@ it('tells the requester if the work item is restricted while the post waits', as
 
   expect(story.headlines('ben')).toContainEqual(expect.stringContaining('Approval stuck'));
   expect(JSON.stringify([asked.direct(), asked.mails()])).not.toContain('A laptop');
+});
+
+it('leads a person who has only Slack from App Home to the request, where they can decide', async () => {
+  const asked = await askOutsider('pat');
+
+  asked.sandbox.slack.home({ team: TEAM, user: slackUser('pat') });
+  await asked.sandbox.drain();
+
+  const home = wordsOf(asked.screen().home ?? { blocks: [] });
+  expect(home).toMatch(/may be waiting for you.*Messages/);
+  expect(home).not.toContain('A laptop');
+  expect(await asked.click('approve')).toContain('You approved');
 });

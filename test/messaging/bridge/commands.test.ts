@@ -81,7 +81,7 @@ describe('/baton list', () => {
   it('tells an unlinked person how to link their account', async () => {
     const { command } = givenBridge({ links: {} });
 
-    expect(textIn(await command('list'))).toMatch(/don’t need an Atlassian account.*If you have .*\/baton link/s);
+    expect(textIn(await command('list'))).toMatch(/can’t list them here.*If you have .*\/baton link.*don’t need one/s);
   });
 });
 

@@ -67,7 +67,7 @@ const wordsOf = (more: Partial<Content>) => textsOf(renderHome(content(more))).j
 describe('App Home', () => {
   it('tells a person without an account where their requests are, before it mentions linking', () => {
     expect(textsOf(renderHome({ linked: false })).join('\n')).toMatch(
-      /don’t need an Atlassian account.*Messages.*email.*If you have an Atlassian account.*\/baton link/s,
+      /can’t list them here.*Messages.*email.*If you have an Atlassian account.*\/baton link.*don’t need one/s,
     );
   });
 
