@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { storyOf } from '../support/story';
+import { DAY_MS } from '../../src/base/shared/durations';
+import { accepted, storyOf } from '../support/story';
 import { activate, button, pick } from './keys';
 import { addressOf, focusOn, pageForEach } from './page';
 
@@ -16,6 +17,24 @@ it('saves an absence without a delegate by keyboard', async () => {
   await focusOn(page.locator('section', { hasText: 'Absence and delegates' }));
 
   expect(await storyOf(sandbox).own('delegations/list', 'ben')).toMatchObject({ value: [{ to: [] }] });
+});
+
+it('labels a removed absence Cancelled if it was only planned, and Ended if it had begun', async () => {
+  const { page, sandbox } = opened;
+  const now = sandbox.clock.now();
+  for (const from of [now, now + 7 * DAY_MS]) {
+    const absence = { from, until: from + 2 * DAY_MS, definitions: 'all', to: [] };
+    accepted(await storyOf(sandbox).own('delegations/save', 'ben', absence));
+  }
+  await page.goto(`${addressOf('my-approvals', sandbox, 'ben')}#/settings`);
+  const absences = page.getByRole('listitem', { name: 'Away, no delegate' });
+
+  await absences.filter({ hasText: 'Upcoming' }).getByRole('button', { name: 'Remove' }).click();
+  await absences.getByText('Cancelled').waitFor();
+  await absences.filter({ hasText: 'Active' }).getByRole('button', { name: 'Remove' }).click();
+  await absences.getByText('Ended').waitFor();
+
+  expect(await absences.getByText('Cancelled').count()).toBe(1);
 });
 
 it('turns the daily digest on and off by keyboard', async () => {
