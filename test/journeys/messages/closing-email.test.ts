@@ -204,7 +204,9 @@ it('tells a delegate who was asked by email when the absence ends, and nothing m
 
   await story.hours(2);
   expect(titlesTo(story, 'dev').slice(1)).toEqual(['No decision needed']);
-  expect(story.mailsTo('dev')[1]?.text).toContain('You can no longer decide for Ben Castle.');
+  expect(story.mailsTo('dev')[1]?.text).toMatch(
+    /no longer decide for Ben Castle\. Your time as their delegate has ended.*If you become their delegate again/s,
+  );
 
   await story.decide('ben', 'approve');
   await story.hours(1);

@@ -14,6 +14,7 @@ import { awaitedIn, awaitsModerator } from '../../core/steps/vote';
 import { isExcludedForEdit } from '../../core/turns/editor-seats';
 import { DECIDED, pauseText } from '../../core/words';
 import { cardOf, formerHolderOf } from '../card';
+import { formerDelegateNotes } from './former-delegate';
 import {
   type ApprovalMessage,
   decisionLines,
@@ -165,8 +166,11 @@ export function withoutOwnDecision(source: MessageSource, step: Step, reader: Pe
   const hasEditorSeat = step.approvers.some(({ id, isEditor }) => id === reader && isEditor);
   if (seatDecision === undefined && !hasEditorSeat && isExcludedForEdit(source.approval, step, reader))
     return say(source, 'removed-editor');
-  if (seatDecision === undefined)
-    return say(source, step.status === 'open' || willAskLater(step) ? 'removed' : 'step-closed');
+  if (seatDecision === undefined) {
+    if (step.status !== 'open' && !willAskLater(step)) return say(source, 'step-closed');
+    const notes = formerDelegateNotes(source, step, reader);
+    return notes.length === 0 ? say(source, 'removed') : { ...say(source, 'removed'), notes };
+  }
   const approver = seatDecision.decider === seatDecision.id ? undefined : nameFor(reader, seatDecision.id);
   return say(source, 'decided-by-other', { person: seatDecision.decider, approver });
 }

@@ -3,7 +3,8 @@ import { phrase } from '../../../messaging/templates/phrase';
 import type { Step } from '../../core/model';
 import { isFormerDelegate, seatsInvolving } from '../planning/closing';
 import { withoutOwnDecision } from './closed-request';
-import { type ApprovalMessage, type MessageSource, nameFor, namesFor, say } from './message';
+import { formerDelegateNotes } from './former-delegate';
+import { type ApprovalMessage, type MessageSource, nameFor, say } from './message';
 import { outcomeMessage } from './outcome';
 
 /** Notices that tell an approver that they are no longer asked. */
@@ -38,18 +39,15 @@ export function closingEmail(source: MessageSource): ApprovalMessage {
   );
   if (hasLeft) {
     const to = step.approvers.find(({ id }) => id === reader)?.left?.to;
-    return to === undefined ? say(inStep, 'removed') : say(inStep, 'reassigned', { to });
+    if (to !== undefined) return say(inStep, 'reassigned', { to });
+    return { ...say(inStep, 'removed'), notes: formerDelegateNotes(inStep, step, reader) };
   }
   if (approval.status !== 'pending') return outcomeMessage(inStep, approval);
 
   const message = withoutOwnDecision(inStep, step, reader);
-  const covered = seatsInvolving(step, reader).filter((seat) => isFormerDelegate(step, seat, reader));
-  if (covered.length === 0) return message;
+  const hasCoverEnded = seatsInvolving(step, reader).some((seat) => isFormerDelegate(step, seat, reader));
+  if (message.notes === undefined || !hasCoverEnded) return message;
   // A delegate who is named again gets no second request.
-  const names = namesFor(
-    reader,
-    covered.map(({ id }) => id),
-  );
-  const note = phrase`You can no longer decide for ${names}. If you become their delegate again while this is open, the earlier request applies again.`;
-  return { ...message, notes: [note] };
+  const ifNamedAgain = 'If you become their delegate again while this is open, the earlier request applies again.';
+  return { ...message, notes: [...message.notes, [ifNamedAgain]] };
 }
