@@ -8,7 +8,7 @@ import { closingVersionOf } from '../core/content/page-versions';
 import type { Approval, Step } from '../core/model';
 import { decisionOffer, questionOffer, reassignOffer } from '../core/offers/offers';
 import { fieldsNaming, isOwnRequest, type Seat } from '../core/steps/seat';
-import { questionRemarks, type Remark, type RemarkReader, remarksOf } from './remarks';
+import { questionRemarks, type Remark, type RemarkReader, remarksOf, withAnsweredWordsWhole } from './remarks';
 import type { OfferedActions } from './slack/buttons';
 import { abstentionNotes } from './words/abstention';
 import { colleaguesAddresses } from './words/addresses';
@@ -74,7 +74,9 @@ export function cardOf(approval: Approval, reader: CardReader): ApprovalCard {
 
   const { step, approver } = seat;
   const change = changeFor(approval, seat, id, isOutside);
-  const remarks = isOutside ? [] : [...remarksOf(approval, seat, reader), ...questionRemarks(approval, reader)];
+  const remarks = isOutside
+    ? []
+    : withAnsweredWordsWhole([...remarksOf(approval, seat, reader), ...questionRemarks(approval, reader)]);
   const sections = sectionsAsReadBy(sectionsFor(approval, change, { id, isOutside }), id);
   const formerHolder = formerHolderOf(step, id);
   const isOwnSeat = approver.id === id;

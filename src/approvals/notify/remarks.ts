@@ -4,6 +4,7 @@ import { stepLabel } from '../../base/shared/steps/step-names';
 import { NEVER } from '../../base/time/instant';
 import { type Phrase, phrase } from '../../messaging/templates/phrase';
 import type { Review } from '../../messaging/templates/review';
+import { shortComment } from '../../messaging/templates/variables';
 import { isWithheld } from '../../site/subjects/core/values/withheld';
 import { currentContent } from '../core/approval';
 import { answererOf, internalQuestionsOf } from '../core/commands/questions';
@@ -30,7 +31,7 @@ import { needsEveryEditor } from '../core/turns/editors';
 import { DECIDED } from '../core/words';
 import { comparedParts } from './words/compared';
 import { shortFileName } from './words/files';
-import { itemOf } from './words/status';
+import { isCancelledByRequestAgain, itemOf } from './words/status';
 
 /**
  * Remarks are the lines in a request that tell an approver what happened before, such as "Ben Castle rejected" (the
@@ -43,6 +44,8 @@ export type Remark = Review['remarks'][number] & {
   readonly by?: PersonId;
   /** Whether it is the reader's comment from the last round (or that of their seat), or the requester's reply. */
   readonly isOwnExchange?: boolean;
+  /** Whether the request is the answer to these words, or they are that answer. See `withAnsweredWordsWhole`. */
+  readonly isAnswered?: boolean;
   /** The label without its date, for pages, which format dates themselves. */
   readonly undated?: { readonly label: Phrase; readonly at: Instant };
 };
@@ -68,6 +71,8 @@ const MIN_REASONS = 2;
 const NAMES_PER_COMMENT = 2;
 /** A question needs room for its answer too. */
 const COMMENTS_PER_QUESTION = 2;
+/** The room for all quoted words in a Slack message, beside the longest note and the remarks' labels. */
+const MAX_QUOTED_CHARS = 3_600;
 
 /** What a colleague should know before deciding: rejections, a restart, earlier comments, and files that came late. */
 export function remarksOf(approval: Approval, seat: Seat, reader: RemarkReader): readonly Remark[] {
@@ -83,6 +88,21 @@ export function remarksOf(approval: Approval, seat: Seat, reader: RemarkReader):
   ];
 }
 
+/**
+ * An approver checks a new request against the objections that it answers, so those and the requester's reply keep
+ * their lines and their end. If they don't all fit, the later ones do, and the message marks the others as shortened.
+ */
+export function withAnsweredWordsWhole(remarks: readonly Remark[]): readonly Remark[] {
+  return remarks.reduceRight((result, remark, position) => {
+    if (!remark.isAnswered) return result;
+    const withWhole = result.with(position, { ...remark, isWhole: true });
+    return quotedCharsOf(withWhole) <= MAX_QUOTED_CHARS ? withWhole : result;
+  }, remarks);
+}
+
+const quotedCharsOf = (remarks: readonly Remark[]): number =>
+  remarks.reduce((sum, { value = '', isWhole }) => sum + (isWhole ? value : shortComment(value)).length, 0);
+
 /** Who rejected this approval or the request before it, oldest first. The latest few have their reasons. */
 export function rejectionRemarks(approval: Approval, index: number, reader: RemarkReader): readonly Remark[] {
   const { id, comments, maxComments = MAX_COMMENTS, asOf = NEVER, listsStep } = reader;
@@ -91,6 +111,7 @@ export function rejectionRemarks(approval: Approval, index: number, reader: Rema
     .map((rejection) => ({
       ...attributed(rejection.by, id, wordsAfterName(approval, index, rejection)),
       value: comments?.get(rejection.sequence),
+      isAnswered: rejection.isOfPastRound,
     }));
   const all = [...earlierRejectionRemarks(approval, reader), ...inThisApproval];
 
@@ -141,6 +162,7 @@ function earlierRejectionRemarks(approval: Approval, { id, comments }: RemarkRea
       label: phrase`${remark.label} on ${{ at, slackFormat: '{date_short}' }}`,
       undated: { label: remark.label, at },
       value: sequence === undefined ? undefined : comments?.get(keyOfEarlierComment(sequence)),
+      isAnswered: true,
     };
   });
 }
@@ -156,7 +178,8 @@ function commentRemarks(
     const value = comments?.get(sequence);
     if (value === undefined) return [];
     const isOwnExchange = kind === 'reply' ? step === index : sequence === approver.earlier?.sequence;
-    return [{ ...attributed(by, id, wordsAfterName(approval, index, comment)), value, isOwnExchange }];
+    const isAnswered = isOwnExchange || comment.isPastObjection;
+    return [{ ...attributed(by, id, wordsAfterName(approval, index, comment)), value, isOwnExchange, isAnswered }];
   });
   const excess = Math.max(0, all.length - maxComments);
   const omitted = all.filter(({ isOwnExchange }) => !isOwnExchange).slice(0, excess);
@@ -265,20 +288,22 @@ function restartRemarks({ restart, status, afterEdit }: Approval, reader: Person
   const { by, reason } = restart;
   // The changes already say why an edited page is back.
   if (afterEdit !== undefined && reason === undefined) return [];
-  const words = ` restarted this approval${reason === undefined ? ASKED_AGAIN : ''}`;
+  const words = ` ${REQUESTED_AGAIN}${reason === undefined ? '.' : ''}`;
   return [{ ...attributed(by, reader, [words]), value: reason, isWhole: true }];
 }
 
-const ASKED_AGAIN = ', so everyone is asked again.';
+/** True after both Restart and Request again. The new approval doesn't know which of them started it. */
+const REQUESTED_AGAIN = 'requested approval again';
 
 /** For channels and outside readers, who get no remarks. */
 export const restartNotes = ({ restart }: Approval): readonly Phrase[] =>
-  restart === undefined ? [] : [[`This approval was restarted${ASKED_AGAIN}`]];
+  restart === undefined ? [] : [['This request replaces an earlier one.']];
 
 /** Why the approval was restarted or cancelled, for a reader who has nothing to decide. */
 export function reasonsOf(approval: Approval, reader: PersonId | undefined): readonly Remark[] {
   if (approval.status === 'pending' || approval.cancellation === undefined) return restartRemarks(approval, reader);
   const { by, reason } = approval.cancellation;
-  const words = ` ${approval.cancelled === 'restarted' ? 'restarted' : 'cancelled'} this approval`;
-  return [{ ...attributed(by, reader, [words]), value: reason }];
+  const verb = approval.cancelled === 'restarted' ? 'restarted' : 'cancelled';
+  const words = isCancelledByRequestAgain(approval) ? REQUESTED_AGAIN : `${verb} this approval`;
+  return [{ ...attributed(by, reader, [` ${words}`]), value: reason }];
 }

@@ -52,7 +52,7 @@ type Restart = {
 
 export const ALREADY_RESTARTED: RestartRefusal = {
   code: 'already-restarted',
-  message: 'This request was already restarted. Restart the newest one, or request a new approval.',
+  message: 'A newer request has already replaced this one. Use the newest one, or request a new approval.',
 };
 
 const editedAgain = ({ subject }: Approval): RestartRefusal => ({

@@ -174,7 +174,7 @@ export async function checkRestart(
   const isExcused = ({ isOwnRequest }: RequestRefusal): boolean => isEditor && isOwnRequest === true;
   const refusal = checked.value.refusals.find((candidate) => !isExcused(candidate));
   if (refusal === undefined) return ok({ definition, carried });
-  return err(`Baton can’t restart with the same approvers, so request a new approval. ${refusal.message}`);
+  return err(`Baton can’t ask the same approvers again, so request a new approval. ${refusal.message}`);
 }
 
 /** Today's version of the approval's definition. */

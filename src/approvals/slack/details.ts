@@ -96,7 +96,7 @@ export function renderDetails(
     ...answerNotes.map((each) => textBlock(formatPhrase(each, format))),
     ...changeBlocks(withVersion(sections, change), timeline.people, excerpt),
     ...(note === undefined ? [] : [written(`${notePrefix}“${note.comment}”`)]),
-    ...(restart?.reason ? [written(`Reason for restarting: “${restart.reason}”`)] : []),
+    ...(restart?.reason ? [written(`Reason for this request: “${restart.reason}”`)] : []),
     ...(cancellation ? [written(`Reason for cancelling: “${cancellation.reason}”`)] : []),
     ...fieldBlocks(approval, timeline.people, change && currentFields(approval)),
     ...(change === undefined ? changesOf(approval, timeline.people) : []),

@@ -120,7 +120,7 @@ function eventText(approval: Approval, event: ApprovalEvent): TextWithPeople {
     case 'approval.started':
       return startedText(event);
     case 'approval.restarted':
-      return [person(event.by), ' restarted the earlier approval with this one'];
+      return [person(event.by), ' requested approval again, in place of the earlier request'];
     case 'step.reached':
       return [`The approval reached ${step}`];
     case 'step.opened':

@@ -77,7 +77,7 @@ it('restarts a request only once, so that no open request is replaced', async ()
 
   expect(accepted(await restart(RETURN_POLICY, first.id)).id).toBe(second.id);
   accepted(await restart(RETURN_POLICY, second.id));
-  expect(await restart(RETURN_POLICY, first.id)).toMatchObject({ error: expect.stringContaining('already restarted') });
+  expect(await restart(RETURN_POLICY, first.id)).toMatchObject({ error: expect.stringContaining('already replaced') });
   expect((await statesOn(RETURN_POLICY)).slice(0, 3)).toEqual(['pending', 'cancelled', 'cancelled']);
 });
 

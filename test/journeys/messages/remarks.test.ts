@@ -120,13 +120,13 @@ it('tells everyone of a restart, and doesn’t carry its reason into the next on
   await start(step(['cleo', 'dev']), EXTERNAL);
   await story.settle(1);
   accepted(await story.act('ada', { type: 'restart', reason: REASON }));
-  for (const text of await everywhere()) expect(text).toMatch(/restarted this approval.*budget is frozen/);
-  expect(toSupplier()).toContain('This approval was restarted, so everyone is asked again.');
+  for (const text of await everywhere()) expect(text).toMatch(/requested approval again.*budget is frozen/);
+  expect(toSupplier()).toContain('This request replaces an earlier one.');
 
   await story.settle(1);
   accepted(await story.act('ada', { type: 'restart', reason: ' ' }));
 
-  for (const text of await everywhere()) expect(text).toContain('restarted this approval, so everyone is asked again.');
+  for (const text of await everywhere()) expect(text).toContain('requested approval again.');
 });
 
 describe.each(['cancel', 'restart'] as const)('the reason to %s', (type) => {

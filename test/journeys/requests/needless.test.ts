@@ -41,14 +41,14 @@ it('leaves out the field that names an outsider, and shows her what she asked fo
       new URLSearchParams({
         ...Object.fromEntries(hidden),
         decision: 'request-changes',
-        comment: 'Take the smaller one.',
+        comment: 'Take the smaller one.\nAnd a bag.',
       }),
     ),
   );
   await asked.after(asked.story.act('ben', { type: 'resubmit', step: 0, comment: 'SECRET reply' }, asked.place));
 
   for (const text of [wordsOf(asked.message()), (await asked.visit()).html]) {
-    expect(text).toMatch(/You asked for changes.*Take the smaller one\./);
+    expect(text).toMatch(/You asked for changes.*Take the smaller one\.(\r?\n|<br>)+(> )?And a bag\./s);
     expect(text).not.toContain('SECRET');
   }
 });

@@ -4,7 +4,7 @@ import { approvedVersionOf } from '../../core/content/page-versions';
 import type { Approval, CancelReason, Step } from '../../core/model';
 import { VIA } from '../../core/words';
 import { missingText } from '../words/conditions';
-import { basisText, closingReason, outcomeWordOf } from '../words/status';
+import { basisText, closingReason, isCancelledByRequestAgain, outcomeWordOf } from '../words/status';
 import { type ApprovalMessage, decisionPhrase, decisionsIn, type MessageSource, say } from './message';
 import { objectionNotes } from './objection-notes';
 import { changedSinceNotes, editorConsentNotes, overruledNotes, removalNotes, stepResult } from './outcome';
@@ -37,10 +37,10 @@ export function outcomeComment(source: MessageSource): ApprovalMessage {
   };
 }
 
-const outcomeOf = (approval: Approval): string =>
-  approval.status === 'cancelled' && approval.cancelled !== undefined
-    ? CANCELLED[approval.cancelled]
-    : outcomeWordOf(approval);
+function outcomeOf(approval: Approval): string {
+  if (approval.status !== 'cancelled' || approval.cancelled === undefined) return outcomeWordOf(approval);
+  return isCancelledByRequestAgain(approval) ? 'cancelled and requested again' : CANCELLED[approval.cancelled];
+}
 
 /** The comment stays below the page while it changes, and Baton may be locked out by then. */
 function versionNotes(approval: Approval): readonly Phrase[] {

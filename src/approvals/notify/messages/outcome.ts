@@ -21,7 +21,7 @@ import { hadEditedText } from '../words/had-edited';
 import { stillValidNotes } from '../words/renewal';
 import { byRuleText } from '../words/rule';
 import { sectionsSinceRequest } from '../words/sections';
-import { BY_RULE, closingReason, itemOf } from '../words/status';
+import { BY_RULE, closingReason, isCancelledByRequestAgain, itemOf } from '../words/status';
 import { uncountedVotesText } from '../words/vote-result';
 import {
   type ApprovalMessage,
@@ -83,8 +83,7 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
     ...outcomeNotes(approval, row.recipient),
   ];
   // Below other notes, a bare "Reason" would seem to explain the last of them.
-  const action = approval.cancelled === 'restarted' ? 'restarting' : 'cancelling';
-  const label = notes.length === 0 ? 'Reason' : `Reason for ${action}`;
+  const label = notes.length === 0 ? 'Reason' : cancellationReasonLabel(approval);
   return {
     ...message,
     changed: isRequester ? changesForRequester(source) : undefined,
@@ -93,6 +92,11 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
     quotes: approval.cancellation ? [[`${label}: ${oneLine(approval.cancellation.reason)}`]] : unanswered.quotes,
     ...(soleDecision === undefined ? decisionList(source, approval) : { details: [] }),
   };
+}
+
+function cancellationReasonLabel(approval: ClosedApproval): string {
+  if (isCancelledByRequestAgain(approval)) return 'Reason for the new request';
+  return approval.cancelled === 'restarted' ? 'Reason for restarting' : 'Reason for cancelling';
 }
 
 /** Only the person who can request approval again hears of the approval before an unanswered renewal. */
@@ -261,7 +265,8 @@ export function approvalResult(approval: ClosedApproval, reader?: PersonId): Phr
 const decisiveSteps = ({ status, steps }: ClosedApproval): readonly ClosedStep[] =>
   steps.filter((step): step is ClosedStep => step.status === status);
 
-function cancellation({ cancelled, requester, subject }: ClosedApproval, reader: Reader): Phrase {
+function cancellation(approval: ClosedApproval, reader: Reader): Phrase {
+  const { cancelled, requester, subject } = approval;
   switch (cancelled) {
     case 'by-requester':
       return phrase`${nameFor(reader, requester, 'You')} cancelled the approval.`;
@@ -270,7 +275,7 @@ function cancellation({ cancelled, requester, subject }: ClosedApproval, reader:
     case 'subject-deleted':
       return [`The ${itemOf(subject)} was deleted.`];
     case 'restarted':
-      return ['The approval was restarted.'];
+      return [isCancelledByRequestAgain(approval) ? 'Approval was requested again.' : 'The approval was restarted.'];
     case 'overruled':
       return [`Baton cancelled the approval, because another one for this ${itemOf(subject)} was rejected.`];
     case 'edit-undone':

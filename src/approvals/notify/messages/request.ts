@@ -3,7 +3,7 @@ import { reminderNumber } from '../../../messaging/core/keys';
 import { replacementOf, requestRoundOf, showsOnlyLink } from '../../../messaging/core/replaced';
 import { readsFromOutside } from '../../../messaging/core/stored-access';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
-import { shortComment } from '../../../messaging/templates/variables';
+import { shortComment, wholeWords } from '../../../messaging/templates/variables';
 import { listsChanges } from '../../../site/subjects/core/comparison/change-section';
 import type { Approval, Step } from '../../core/model';
 import { decisionOffer } from '../../core/offers/offers';
@@ -139,21 +139,27 @@ const isNoRejection = ({ decision }: StepDecision): boolean => decision.kind !==
 /** An email shows the state at its creation, so that a retry has the same text. */
 const frozenAt = ({ isEmail, row }: MessageSource): Instant | undefined => (isEmail ? row.createdAt : undefined);
 
+/** The room in a Slack message's body for an outside reader's own words and the reply. */
+const MAX_EXCHANGE_CHARS = 2_300;
+
 /** An external approver or outsider learns who rejected, but reads only their own words and the reply to them. */
 function notesForOutside(source: MessageSource, reader: PersonId): readonly Phrase[] {
   const { approval, row, remarks } = source;
-  const quote = (remark: RemarkRef | undefined): readonly Phrase[] => {
-    const text = remark && remarks?.get(remark.sequence);
+  const own = ownEarlierRemark(approval, row.step, reader);
+  const reply = replyForOutside(approval, row.step, reader);
+  const wordsOf = (remark: RemarkRef | undefined): string =>
+    wholeWords((remark && remarks?.get(remark.sequence)) ?? '');
+  const doBothFit = wordsOf(own).length + wordsOf(reply).length <= MAX_EXCHANGE_CHARS;
+  const quote = (remark: RemarkRef | undefined, words: string): readonly Phrase[] => {
     const verb = remark?.kind === 'request-changes' ? 'asked for changes' : 'wrote';
-    const words = remark?.by === reader ? shortComment(text ?? '') : text;
     return remark && words ? [phrase`${nameFor(reader, remark.by, 'You')} ${verb}: “${words}”`] : [];
   };
   return [
     ...rejectionRemarks(approval, row.step, { id: reader, asOf: frozenAt(source) }).map(({ label }) => label),
     ...restartNotes(approval),
     ...lateFileNotes(approval),
-    ...quote(ownEarlierRemark(approval, row.step, reader)),
-    ...quote(replyForOutside(approval, row.step, reader)),
+    ...quote(own, doBothFit ? wordsOf(own) : shortComment(wordsOf(own))),
+    ...quote(reply, wordsOf(reply)),
   ];
 }
 

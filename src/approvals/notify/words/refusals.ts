@@ -58,7 +58,7 @@ const REFUSALS: Record<RefusalReason, Text> = {
   'one-option-only': 'Choose only one option.',
   'nothing-to-withdraw': 'You have no decision to undo.',
   'too-late-to-withdraw': 'Too late to undo: the approval has moved on.',
-  'started-anew': 'This approval was restarted. Decide in the new one.',
+  'started-anew': 'A newer request has replaced this one. Decide there.',
   'not-the-requester': 'Only the requester or an admin can do this.',
   'no-approver-left': (about) =>
     `No approver would be left, because they all edited ${about}. Only the requester can ask them to approve it.`,

@@ -181,3 +181,7 @@ export function actionText(effect: Effect | undefined): string {
 
 /** Follows “The test worked”, for the test in Get started. */
 export const TRIAL_RESULT = 'Your decision reached Baton. The test approves nothing.';
+
+/** An open approval that is outdated has the button Request again, so no text calls that a restart. */
+export const isCancelledByRequestAgain = (approval: Approval): boolean =>
+  approval.status === 'cancelled' && approval.cancelled === 'restarted' && approval.outdatedAt !== undefined;
