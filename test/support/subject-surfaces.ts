@@ -69,7 +69,7 @@ const panel: Surface = async ({ story }, place) => {
 const isOpenDirectRequest = ({ definition, open }: SpaceRows['rows'][number]): boolean =>
   definition.id === 'def-direct' && open !== undefined;
 
-const loadSpace = async (story: Story, filter: object = {}) =>
+export const loadSpace = async (story: Story, filter: object = {}) =>
   accepted(await story.inSpace<SpaceRows>('space-approvals', 'space/approvals', 'ada', filter));
 
 const allApprovals: Surface = async ({ story, definitionId }, { id }) => {
@@ -79,7 +79,7 @@ const allApprovals: Surface = async ({ story, definitionId }, { id }) => {
 
 const cqlResults = z.object({ results: z.array(z.object({ content: z.object({ id: z.string() }) })) });
 
-async function findsPage({ sandbox }: Story, cql: string, id: string): Promise<boolean> {
+export async function findsPage({ sandbox }: Story, cql: string, id: string): Promise<boolean> {
   const request = new Request(`${sandbox.world.site.url}/wiki/rest/api/search?${new URLSearchParams({ cql })}`);
   const response = await sandbox.confluence.fetch(request, { type: 'user', accountId: ADA });
   return cqlResults.parse(await response.json()).results.some(({ content }) => content.id === id);
@@ -122,11 +122,12 @@ export const SURFACES: Readonly<Record<string, Readonly<Record<string, Surface>>
     ),
     'space’s filters': only('page', async ({ story, definitionId }) => {
       const found = await statesFound(
-        ['approved', 'open', 'outdated', 'lapsed'],
+        ['approved', 'outdated', 'lapsed'],
         async (show) => (await loadSpace(story, { definitionId, show })).rows.length > 0,
       );
-      // Rejected pages have no filter of their own.
-      return found.replace('open', 'pending') || 'rejected';
+      const isOpen = (await loadSpace(story, { definitionId, show: 'open' })).rows.length > 0;
+      // A renewal is listed under Open too, and rejected pages have no filter of their own.
+      return found || (isOpen ? 'pending' : 'rejected');
     }),
   },
   'my-approvals': { 'All approvals': allApprovals },

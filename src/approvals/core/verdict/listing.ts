@@ -113,6 +113,9 @@ export function indexedStageOf(approval: Approval): IndexedStage {
   return isHeldUp && overdueSince(approval) !== undefined ? `${stage}-overdue` : stage;
 }
 
+/** A row with an open renewal is counted both as open and under its state, so it has a rank of its own. */
+type RenewingStage = 'approved-renewing' | 'lapsed-renewing';
+
 /**
  * The order on a space's page: problems first. Stages that the page counts together, such as the two outdated ones, are
  * neighbors, so that one range of the index has them all. Gaps leave room for more.
@@ -120,24 +123,27 @@ export function indexedStageOf(approval: Approval): IndexedStage {
 const RANKS = {
   outdated: '10',
   'pending-outdated': '15',
+  'lapsed-renewing': '18',
   lapsed: '20',
   rejected: '30',
   expired: '35',
   stuck: '40',
   overdue: '45',
   waiting: '50',
+  'approved-renewing': '55',
   approved: '60',
-} as const satisfies Partial<Record<ListStage, string>>;
+} as const satisfies Partial<Record<ListStage | RenewingStage, string>>;
 const UNRANKED = '99';
 
-export type RankedStage = keyof typeof RANKS;
+export type RankGroup = keyof typeof RANKS;
+export type RankedStage = Exclude<RankGroup, RenewingStage>;
 
 const isRanked = (stage: ListStage): stage is RankedStage => Object.hasOwn(RANKS, stage);
 
 /**
  * The approval's stage on its space's page, where a series has one row. An open renewal has that row, but in the stage
- * of the approval that it renews. If it ends unanswered, it gives the row back. A closed direct request has
- * none beside a definition, or it would count a rejected page as approved.
+ * of the approval that it renews. If it ends unanswered, it gives the row back. A closed approval that has no part in
+ * the page's state has none: a direct request beside a definition would count a rejected page as approved.
  */
 export function rankedStageOf(approval: Approval): RankedStage | undefined {
   const stage = stageOf(approval);
@@ -159,13 +165,19 @@ export const listedValidUntil = (approval: Approval): Instant | undefined =>
   approval.status === 'pending' ? approval.listing?.earlier?.validUntil : approval.validUntil;
 
 /** The common prefix of all ranks in a stage, or of the ranks with this date. `never` means no end date. */
-export function rankPrefix(stage: RankedStage, validUntil?: Instant | 'never'): string {
+export function rankPrefix(stage: RankGroup, validUntil?: Instant | 'never'): string {
   if (validUntil === undefined) return RANKS[stage];
   return `${RANKS[stage]}:${validUntil === 'never' ? NO_END : sortable(validUntil)}`;
 }
 
-export function rankOf(approval: Approval): string {
+function rankGroupOf(approval: Approval): RankGroup | undefined {
   const stage = rankedStageOf(approval);
+  const isRenewing = approval.status === 'pending' && (stage === 'approved' || stage === 'lapsed');
+  return isRenewing ? `${stage}-renewing` : stage;
+}
+
+export function rankOf(approval: Approval): string {
+  const stage = rankGroupOf(approval);
   const prefix = stage === undefined ? UNRANKED : rankPrefix(stage, listedValidUntil(approval) ?? 'never');
   return `${prefix}:${positionOf(approval)}`;
 }

@@ -132,6 +132,13 @@ export const passesOf = ({
     concerns: lacksValueIds,
     visit: async (approval) => ((await addValueIds(approval)) ? 'changed' : undefined),
   },
+  {
+    // Ranks open renewals so that a space's page also finds them under Open.
+    name: 'renewal-ranks',
+    pace: { visits: 100, pauseSeconds: 20 },
+    concerns: ({ status, listing }) => status === 'pending' && listing?.renews !== undefined,
+    visit: async ({ subject, id }) => void (await marks.update(subject, { including: id })),
+  },
 ];
 
 const awaitsEarlyRenewal = (approval: Approval): boolean =>

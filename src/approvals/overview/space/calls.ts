@@ -80,7 +80,7 @@ export function createSpaceCalls(services: ApprovalServices) {
   }
 
   async function buildSummary(space: ConfluenceSpace, counting: ReturnType<typeof countRows>): Promise<SpaceOverview> {
-    const [counts, offer] = await Promise.all([counting, definitions.listOffered(locationOf(space))]);
+    const [counted, offer] = await Promise.all([counting, definitions.listOffered(locationOf(space))]);
     const offered = offer.definitions.map((definition) => ({
       id: definition.id,
       name: definition.name,
@@ -88,7 +88,7 @@ export function createSpaceCalls(services: ApprovalServices) {
     }));
     return {
       space,
-      counts,
+      ...counted,
       definitions: [...(offer.allowsDirect ? [{ id: DIRECT, name: DIRECT_NAME }] : []), ...offered],
     };
   }

@@ -47,6 +47,8 @@ export type FirstStepView = { asks: string; description: string; people: readonl
 export type SpaceOverview = {
   space: { id: string; key: string; name: string };
   counts: Record<SpaceCount, Count>;
+  /** Whether a page is outdated or no longer valid, and has no open request. */
+  hasPagesToRequest: boolean;
   /** The definitions that can be requested in the space. Those that a requester has to choose approvers for have no `firstStep`. */
   definitions: readonly { id: string; name: string; firstStep?: FirstStepView }[];
 };

@@ -4,8 +4,8 @@ import type { Approval } from '../../core/model';
 import { listedSubject, type Space } from '../../core/verdict/listing';
 import type { ListQueries } from '../../store/list-queries';
 import { MAX_COUNTED, toCount, type ViewerVisibility } from '../search/visibility';
-import type { Count, SpaceCount } from './contract';
-import { isInRankRange, RANGES, type RankRange } from './filter';
+import type { Count, SpaceOverview } from './contract';
+import { isInRanges, RANGES, type RankRange } from './filter';
 
 type Deps = { listed: Pick<ListQueries, 'listByRank'>; visibility: Pick<ViewerVisibility, 'countShown'> };
 
@@ -14,7 +14,7 @@ const MAX_QUERIES = 3;
 const MAX_SEARCHES = 5;
 
 /**
- * The counts on a space's Approvals page, each of which is one range of the index. They include only pages that the
+ * The counts on a space's Approvals page, each of which is one or two ranges of the index. They include only pages that the
  * viewer can open. `freshApprovals` were just read by key, so they replace their copies in the index, which lags
  * behind.
  */
@@ -22,13 +22,13 @@ export async function countRows(
   { listed, visibility }: Deps,
   space: Space,
   freshApprovals: readonly Approval[],
-): Promise<Record<SpaceCount, Count>> {
+): Promise<Pick<SpaceOverview, 'counts' | 'hasPagesToRequest'>> {
   const pages = new Map<string, Subject>();
   const freshIds = new Set(freshApprovals.map(({ id }) => id));
   const countShown = async (subjects: readonly Subject[]) => (await visibility.countShown([subjects]))[0]?.count ?? 0;
 
   async function countRange(range: RankRange): Promise<Count> {
-    const freshInRange = freshApprovals.filter((approval) => isInRankRange(range, approval));
+    const freshInRange = freshApprovals.filter((approval) => isInRanges([range], approval));
     let value = 0;
     let queryCount = 0;
     let cursor: string | undefined;
@@ -45,6 +45,13 @@ export async function countRows(
     return toCount(value, cursor !== undefined);
   }
 
+  async function countRanges(ranges: readonly RankRange[]): Promise<Count> {
+    const parts = await Promise.all(ranges.map(countRange));
+    const total = parts.reduce((sum, { value }) => sum + value, 0);
+    const isAnyCut = parts.some(({ isCut }) => isCut);
+    return toCount(total, isAnyCut);
+  }
+
   /** A page can have several rows, so the total counts the distinct pages that `countRange` has collected. */
   async function countPages(isAnyCut: boolean): Promise<Count> {
     const chunks = inChunks(MAX_COUNTED, [...pages.values()]);
@@ -54,13 +61,15 @@ export async function countRows(
   }
 
   const rangeCounts = await Promise.all([
-    countRange(RANGES.approved),
-    countRange(RANGES.open),
-    countRange(RANGES.outdated),
-    countRange(RANGES.lapsed),
+    countRanges(RANGES.approved),
+    countRanges(RANGES.open),
+    countRanges(RANGES.outdated),
+    countRanges(RANGES.lapsed),
     // Rejected and expired approvals have no count of their own, but their pages belong to the total.
-    countRange(RANGES.ended),
+    countRanges(RANGES.ended),
   ]);
   const [approved, open, outdated, lapsed] = rangeCounts;
-  return { pages: await countPages(rangeCounts.some(({ isCut }) => isCut)), approved, open, outdated, lapsed };
+  const counts = { pages: await countPages(rangeCounts.some(({ isCut }) => isCut)), approved, open, outdated, lapsed };
+  const hasPagesToRequest = outdated.value + lapsed.value > 0 && (await countRanges(RANGES.toRequest)).value > 0;
+  return { counts, hasPagesToRequest };
 }

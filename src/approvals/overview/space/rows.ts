@@ -10,7 +10,7 @@ import type { Scan } from '../search/scan';
 import { type FoundRows, findPage } from '../search/search';
 import type { ViewerVisibility } from '../search/visibility';
 import type { SpaceRow } from './contract';
-import type { RankRange, RowFilter } from './filter';
+import { narrow, type RankRange, type RowFilter } from './filter';
 import { toSpaceRow } from './row-view';
 
 /**
@@ -42,29 +42,33 @@ export function createSpaceRowSearch({ clock, listed, queries, visibility, catch
   };
 
   async function find(filter: RowFilter, limit: number, after = ''): Promise<FoundRows<SpaceRow>> {
-    // `!` sorts before every character of a rank, so the range continues right after the previous page.
-    const range = { ...filter.range, from: after < filter.range.from ? filter.range.from : `${after}!` };
-    if (range.from > range.to) return { found: [], isCut: false };
+    // `!` sorts before every character of a rank, and `~` after, so the ranges continue right after the previous page.
+    const ranges = narrow(filter.ranges, [{ from: `${after}!`, to: '~' }]);
+    if (ranges.length === 0) return { found: [], isCut: false };
     // `findPage` looks one row ahead. Twice as many candidates leave room for hidden pages.
     const rowsPerQuery = filter.maySkipRows ? MAX_PER_QUERY : Math.min(MAX_PER_QUERY, 2 * (limit + 1));
-    const scan = scanRanks(range, filter, rowsPerQuery);
+    const scan = scanRanks(ranges, filter, rowsPerQuery);
     const page = await findPage(scan, (batch) => confirm(batch, filter), { limit, maxChecked: MAX_CHECKED });
     const sorted = page.found.toSorted((left, right) => (left.rank < right.rank ? -1 : 1));
     return { ...page, found: sorted.map(({ row }) => row) };
   }
 
-  function scanRanks(range: RankRange, { mayMatch }: RowFilter, limit: number): Scan {
+  function scanRanks(ranges: readonly RankRange[], { mayMatch }: RowFilter, limit: number): Scan {
     const unread: Approval[] = [];
-    let reached = range.from;
+    const unfinished = [...ranges];
+    let reached = ranges[0]?.from ?? '';
     let queryCount = 0;
     let cursor: string | undefined;
-    const hasMore = () => queryCount === 0 || cursor !== undefined;
+    const hasMore = () => unfinished.length > 0;
 
     async function takeFirst(): Promise<Approval | undefined> {
-      while (unread.length === 0 && hasMore() && queryCount < MAX_QUERIES) {
+      while (unread.length === 0 && queryCount < MAX_QUERIES) {
+        const [range] = unfinished;
+        if (range === undefined) break;
         const page = await listed.listByRank(space, range, { limit, cursor });
         unread.push(...page.approvals);
         cursor = page.cursor;
+        if (cursor === undefined) unfinished.shift();
         queryCount += 1;
       }
       return unread.shift();

@@ -5,6 +5,7 @@ export const existingTexts = {
   label: 'Existing pages',
   withoutApproval: (count: number) => plural(count, '# page has no approval', '# pages have no approval'),
   uncounted: 'Some pages may have no approval',
+  toRequest: 'Some pages need a new approval',
   previewFirst: 'You’ll see a preview first.',
   definitionFirst: 'You’ll create a definition first, from an example.',
   stopped: (started: number) => `Stopped after ${formatNumber(started)}. No approval was cancelled.`,

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Approval } from '../../../../src/approvals/core/model';
 import { rankOf } from '../../../../src/approvals/core/verdict/listing';
+import { toRowFilter } from '../../../../src/approvals/overview/space/filter';
 import { toSpaceRow } from '../../../../src/approvals/overview/space/row-view';
 import { badgeOf, causeOf } from '../../../../static/app/src/space/row-text';
 import {
@@ -117,4 +118,22 @@ it('ranks outdated, lapsed, stuck, overdue, waiting, and approved in that order'
 
   expect(ranks).toEqual(ranks.toSorted());
   expect(new Set(ranks).size).toBe(ranks.length);
+});
+
+const renewing = (state: 'approved' | 'lapsed', validUntil?: number): Approval => ({
+  ...waiting,
+  listing: { renews: { id: approved.id, state, validUntil }, earlier: { id: approved.id, validUntil } },
+});
+
+it.each<[string, Approval, ('30-days' | 'never')?, string?]>([
+  ['a renewal', renewing('approved', END), undefined, 'approved open'],
+  ['a renewal after the lapse', renewing('lapsed', START), undefined, 'open lapsed'],
+  ['an outdated request', { ...waiting, outdatedAt: START }, undefined, 'open outdated'],
+  ['a renewal whose date is near', renewing('approved', START + DAY_MS), '30-days', 'approved open'],
+  ['a renewal whose date is far', renewing('approved', END), '30-days', ''],
+  ['a restart without an end date', renewing('approved'), 'never', 'approved open'],
+])('lists %s under the right counts', (_what, approval, validUntil, expected) => {
+  const counts = ['approved', 'open', 'outdated', 'lapsed'] as const;
+
+  expect(counts.filter((show) => toRowFilter({ show, validUntil }, START).mayMatch(approval)).join(' ')).toBe(expected);
 });

@@ -10,6 +10,7 @@ import { Loaded, Outcome } from '../../ui/feedback';
 import { PlainButton } from '../../ui/plain-button';
 import { reloadAfterRequest } from '../use-rows';
 import styles from './existing.module.css';
+import { pagesWithoutApproval } from './search';
 
 const StartDialog = lazy(async () => ({ default: (await import('./start-dialog')).StartDialog }));
 
@@ -17,7 +18,8 @@ const POLL_MS = { starting: 3_000, waiting: 15 * MINUTE_MS, count: 10_000 };
 const MAX_COUNTS = 12;
 
 /** Offers a space's admin to start approvals on its existing pages, and then shows the progress. */
-export function ExistingPagesNotice({ summary: { space, definitions } }: { summary: SpaceOverview }): ReactNode {
+export function ExistingPagesNotice({ summary }: { summary: SpaceOverview }): ReactNode {
+  const { space, definitions, hasPagesToRequest } = summary;
   const [isOpen, setOpen] = useState(false);
   const progress = useQuery({
     ...query('existing/progress'),
@@ -41,7 +43,7 @@ export function ExistingPagesNotice({ summary: { space, definitions } }: { summa
   const begin = () => (usable.length > 0 ? setOpen(true) : openModule('space-definitions', space.key));
   return (
     <>
-      {isRunning || count !== 0 ? (
+      {isRunning || count !== 0 || hasPagesToRequest ? (
         <section className={styles.notice} aria-label={texts.label}>
           <div aria-live="polite">
             {isRunning ? <Progress {...run} /> : <Offer count={count} last={run} hasDefinition={usable.length > 0} />}
@@ -66,10 +68,15 @@ function Offer({ count, last, hasDefinition }: OfferProps): ReactElement {
   const hint = last?.state === 'stopped' ? texts.stopped(last.started) : texts.previewFirst;
   return (
     <>
-      <h2>{count === undefined ? texts.uncounted : texts.withoutApproval(count)}</h2>
+      <h2>{headingOf(count)}</h2>
       <p>{hasDefinition ? hint : texts.definitionFirst}</p>
     </>
   );
+}
+
+function headingOf(count: number | undefined): string {
+  if (count === undefined) return texts.uncounted;
+  return count === 0 ? texts.toRequest : texts.withoutApproval(count);
 }
 
 const Progress = ({ total, started, skipped, nextAt = 0 }: ExistingProgress): ReactElement => (
@@ -94,7 +101,7 @@ function pollInterval(answer: Answer<ExistingProgress | null> | undefined): numb
 /** Undefined if the search fails. After a run it is repeated for a while, because the search lags. */
 function useCountWithoutApproval(spaceKey: string, run: ExistingProgress | null | undefined): number | undefined {
   const { state, total } = run ?? {};
-  const cql = `type = page AND space = ${JSON.stringify(spaceKey)} AND NOT batonPageState in (pending, approved, accepted, rejected)`;
+  const cql = pagesWithoutApproval(spaceKey);
   const { data, errorUpdateCount } = useQuery({
     queryKey: ['existing/count', spaceKey, state, total],
     queryFn: () => readConfluence(`/wiki/rest/api/search?limit=0&cql=${encodeURIComponent(cql)}`),
