@@ -19,21 +19,6 @@ export function effectsOf({ status, terms }: Pick<Approval, 'status' | 'terms'>)
 export const isSparedByRenewal = (approval: Approval, { type }: Effect): boolean =>
   type === 'transition' && approval.status === 'approved' && approval.keepsStatus === true;
 
-/** A newer request decides, so the rejection must not close or label its subject. */
-export const isRejectionReplaced = ({ status, listing }: Approval): boolean =>
-  status === 'rejected' && listing?.replacedBy !== undefined;
-
-/**
- * The effects that would run now: none on an outdated approval or a replaced rejection, and no transition on a closed
- * subject, or in a renewal.
- */
-export function expectedEffects(approval: Approval): readonly Effect[] {
-  if (approval.outdatedAt !== undefined || isRejectionReplaced(approval)) return [];
-  return effectsOf(approval)
-    .filter((effect) => !isSparedByRenewal(approval, effect))
-    .filter(({ type }) => type !== 'transition' || approval.subjectClosedAt === undefined);
-}
-
 /** The deadline for undoing a decision that closed its step. */
 export const undoableUntil = ({ terms }: Pick<Approval, 'terms'>, { at, undo }: Decision): Instant =>
   undo?.until ?? at + terms.undoMinutes * 60_000;

@@ -5,7 +5,7 @@ import type { PlannedNotification } from '../../messaging/core/model';
 import type { RenderContext } from '../../messaging/core/notifier';
 import { renderComment } from '../../messaging/templates/comment';
 import type { Phrase } from '../../messaging/templates/phrase';
-import { expectedEffects, isPassedByVote } from '../core/approval';
+import { isPassedByVote } from '../core/approval';
 import { awaitsAnswer, questionAt } from '../core/commands/questions';
 import { asksCustomerForChanges, isShownToCustomer } from '../core/customer';
 import { type PortalReply, portalReplyIn } from '../core/customer-asks';
@@ -13,6 +13,7 @@ import type { ApprovalEvent } from '../core/event';
 import type { Approval } from '../core/model';
 import { hasOutsideSeat } from '../core/steps/outsiders';
 import { changeRequestIn, deciderOf } from '../core/steps/steps';
+import { expectedEffects, leavesApprovalInForce } from '../core/verdict/action-end';
 import {
   CUSTOMER_OUTCOME,
   CUSTOMER_OUTCOME_COMMENT,
@@ -153,10 +154,10 @@ function commentsOnChanges(approval: Approval, event: ApprovalEvent, sequence: n
 /**
  * The customer is told the outcome, unless one of the definition's actions already posts a public comment and there is
  * no public reason to add. A cancellation is only reported if a person made it: after a restart or an overruling,
- * another approval has the last word.
+ * another approval has the last word. So it has after a deadline rejects its renewal.
  */
 function needsOutcomeComment(approval: Approval): boolean {
-  if (approval.status === 'pending') return false;
+  if (approval.status === 'pending' || leavesApprovalInForce(approval)) return false;
   if (approval.status === 'cancelled')
     return approval.cancelled === 'by-requester' || approval.cancelled === 'by-admin';
   const hasPublicCommentAction = expectedEffects(approval).some((effect) => effect.type === 'comment' && effect.public);

@@ -4,6 +4,7 @@ import { withOwner } from '../customer';
 import type { ApprovalEvent } from '../event';
 import type { Approval, ClosedApproval } from '../model';
 import { actingRequester } from '../steps/stand-in';
+import { unrenewedApprovalOf } from '../verdict/verdict';
 import {
   awaitsRequest,
   awaitsRevision,
@@ -66,9 +67,9 @@ export function turnChangeBy(listing: Approval['listing'], before: Approval): 'e
 }
 
 /** For a renewal that ended unanswered, the end of the validity of the approval before it, while that still holds. */
-export function stillValidUntil({ status, listing }: Approval): Instant | undefined {
-  const isUnanswered = status === 'expired' || status === 'rejected';
-  return isUnanswered && listing?.renews?.state === 'approved' ? listing.renews.validUntil : undefined;
+export function stillValidUntil(approval: Approval): Instant | undefined {
+  const earlier = unrenewedApprovalOf(approval);
+  return earlier?.state === 'approved' ? earlier.validUntil : undefined;
 }
 
 const serializeTurns = (approval: Approval): string =>

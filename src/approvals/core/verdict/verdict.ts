@@ -164,9 +164,17 @@ function hasEndedUnanswered(approval: Approval): boolean {
 /** Whether the approval asks for a new term of `earlier`, rather than about an edit. */
 function renewsValidity(approval: Approval, earlier: Approval, unanswered: UnansweredRenewals): boolean {
   const hasValidity = earlier.status === 'approved' && earlier.validUntil !== undefined;
-  const isAboutEdit = approval.afterEdit !== undefined && !isRenewal(approval);
-  return hasValidity && !isAboutEdit && continues(approval, earlier, unanswered);
+  return hasValidity && !isAboutEdit(approval) && continues(approval, earlier, unanswered);
 }
+
+const isAboutEdit = (approval: Approval): boolean => approval.afterEdit !== undefined && !isRenewal(approval);
+
+/**
+ * For a renewal that ended unanswered, its listing's note of the approval that it was to renew. Any renewal still has
+ * that note just after it closes, so the record itself has to say how it ended.
+ */
+export const unrenewedApprovalOf = (approval: Approval): NonNullable<Approval['listing']>['renews'] =>
+  hasEndedUnanswered(approval) && !isAboutEdit(approval) ? approval.listing?.renews : undefined;
 
 /** Whether the approval renews or restarts `earlier`, or repeats a renewal of it that ended unanswered. */
 const continues = ({ follows }: Approval, earlier: Approval, unanswered: UnansweredRenewals): boolean =>

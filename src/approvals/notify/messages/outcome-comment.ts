@@ -1,7 +1,8 @@
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
-import { effectsOf, expectedEffects, isRejectionReplaced, isSparedByRenewal } from '../../core/approval';
+import { effectsOf, isSparedByRenewal } from '../../core/approval';
 import { approvedVersionOf } from '../../core/content/page-versions';
 import type { Approval, CancelReason, Step } from '../../core/model';
+import { expectedEffects, isRejectionReplaced, leavesApprovalInForce } from '../../core/verdict/action-end';
 import { VIA } from '../../core/words';
 import { missingText } from '../words/conditions';
 import { basisText, closingReason, isCancelledByRequestAgain, outcomeWordOf } from '../words/status';
@@ -57,6 +58,10 @@ function outdatedText(approval: Approval): string {
 }
 
 function skippedActionNotes(approval: Approval): readonly Phrase[] {
+  if (leavesApprovalInForce(approval)) {
+    const skipped = effectsOf(approval).length > 0 ? ' Baton skipped the actions that follow a rejection.' : '';
+    return [[`Nobody objected to this renewal, so it doesn’t end the earlier approval.${skipped}`]];
+  }
   if (expectedEffects(approval).length === effectsOf(approval).length) return [];
   if (isRejectionReplaced(approval))
     return [['A newer request has started, so Baton skipped the actions that follow this outcome.']];

@@ -2,6 +2,7 @@ import type { PlannedNotification } from '../../../messaging/core/model';
 import { awaitsRestore, effectsOf, isSparedByRenewal, isSubjectGone } from '../../core/approval';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
+import { leavesApprovalInForce } from '../../core/verdict/action-end';
 import { labelsOf } from '../../core/verdict/label-state';
 import {
   actionIndex,
@@ -25,8 +26,8 @@ export function subjectUpdates(approval: Approval, events: readonly ApprovalEven
   // A page's actions are tried even in the trash, so that an admin can repeat them once it is restored.
   if (isSubjectGone(approval) && approval.subject.kind === 'work-item') return [];
 
-  // Changed content was not approved, so no actions follow.
-  const actions = approval.outdatedAt === undefined ? effectsOf(approval) : [];
+  // Changed content was not approved, so no actions follow. Nor do they if the subject stays approved after a rejection.
+  const actions = approval.outdatedAt === undefined && !leavesApprovalInForce(approval) ? effectsOf(approval) : [];
   return [
     ...property,
     OUTCOME_COMMENT,
