@@ -19,7 +19,6 @@ import type { Approval } from './core/model';
 import { awaitsRevision } from './core/turns/edit-state';
 import { scriptVerdictOf } from './core/verdict/for-scripts';
 import { labelsOfSeries } from './core/verdict/label-state';
-import { hasStaleListings } from './core/verdict/series';
 import { LABELS_WRITE } from './notify/keys';
 import { newsRowsOf, planNews } from './notify/news/plan';
 import { claimAddressNotices, claimDelegateNotices } from './notify/planning/delegate-notices';
@@ -188,7 +187,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
       await notify(currentSnapshot, { created: [LABELS_WRITE], updated: [] });
     // Ben's rejection "overrules" a newer approval in its series that Ada had begun to approve. If she undoes her
     // decision, that approval counts again. Her undo is a neutral event, so only the stale listing reveals the change.
-    const areListingsStale = hasStaleListings(subjectApprovals);
+    const areListingsStale = await services.marks.areStale(subjectApprovals);
     if (subject.kind === 'work-item' && (areListingsStale || outbox.some(mayChangeVerdict)))
       await tellListeners(approval);
     // Cancels open approvals that a final rejection overrules, and those started by an edit that has been reverted.
@@ -216,7 +215,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     const isOutdating = isDirect(stored.state.definition) && stored.outbox.some(({ event }) => outdates(event));
     if (!isStarting && !isOutdating && !awaitsRevision(stored.state)) return stored;
     const subjectApprovals = statesOf(await loadApprovals(stored.state.subject));
-    if (!hasStaleListings(subjectApprovals)) return stored;
+    if (!(await services.marks.areStale(subjectApprovals))) return stored;
     await markSeries(services, subjectApprovals, stored.state.id);
     return (await approvals.load(stored.state.id)) ?? stored;
   }

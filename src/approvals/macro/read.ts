@@ -9,7 +9,7 @@ import type { Viewer } from '../../site/subjects/viewer';
 import { currentContent } from '../core/approval';
 import { assumesSubjectIsReadable } from '../core/commands/sync-subject';
 import type { Approval } from '../core/model';
-import { findArchivedDefinitions } from '../notify/archived';
+import { findArchivedDefinitions } from '../definition/archived';
 import type { ApprovalServices } from '../services';
 import type { StoredApproval } from '../store/store';
 import type { SignOffsView } from './contract';

@@ -3,7 +3,7 @@ import { clockTime } from '../../base/time/instant';
 import { resolveReaderZone } from '../../messaging/delivery/reader-zone';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { ClosedApproval } from '../core/model';
-import { findArchivedDefinitions } from '../notify/archived';
+import { findArchivedDefinitions } from '../definition/archived';
 import { type Byline, shownAsProvisional, toByline, toLozenge } from '../notify/subject/state-property';
 import { subjectLabelOf } from '../notify/words/status';
 import type { ApprovalServices } from '../services';

@@ -18,7 +18,7 @@ export type MarkDeps = {
   correlation: string;
   queue: TaskQueue;
   approvals: Pick<Approvals, 'load' | 'records' | 'queueRelay'>;
-  marks: Pick<Marks, 'update'>;
+  marks: Pick<Marks, 'update' | 'areStale'>;
 };
 
 /**

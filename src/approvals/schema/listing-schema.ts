@@ -46,7 +46,10 @@ export const listing = optionalLazy(() =>
         state: z.enum(['approved', 'outdated', 'lapsed', 'replaced']),
       }),
     ),
-    /** Set on a closed direct request if its subject's state comes from a definition. */
+    /**
+     * Set on a closed approval that has no part in its subject's state: a direct request beside a definition, or an
+     * archived definition's approval beside any other.
+     */
     isBesideDefinition: optionalTrue,
     /** Set if this approval is valid for a limited time, and a newer one is approved and final. */
     isRenewed: optionalTrue,

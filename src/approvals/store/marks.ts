@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { retryOnConflict } from '../../base/ledger/document';
 import type { EntityWrite, Store } from '../../base/ports';
-import type { ApprovalId } from '../../base/shared/brand';
+import type { ApprovalId, DefinitionId } from '../../base/shared/brand';
 import { inChunks } from '../../base/shared/parallel';
 import { asRecord } from '../../base/shared/parse';
 import { type SubjectKey, subjectRef } from '../../site/subjects/core/model';
@@ -10,8 +10,10 @@ import { turnChangeBy } from '../core/turns/closed-turns';
 import { changesActionEnd } from '../core/verdict/action-end';
 import { needsNewApproval } from '../core/verdict/follow-up';
 import { listAttributesOf } from '../core/verdict/listing';
-import { type Listing, listingsInSeries } from '../core/verdict/series';
+import { hasStaleListings, type Listing, listingsInSeries } from '../core/verdict/series';
 import { voidReasonOf } from '../core/verdict/verdict';
+import { findArchivedDefinitions } from '../definition/archived';
+import type { Definitions } from '../definition/definitions';
 import { approvalCodec, type StoredApproval } from './store';
 import type { SubjectIndex } from './subject-index';
 
@@ -21,7 +23,11 @@ import type { SubjectIndex } from './subject-index';
  * subject at once. An update adds no event, so no one is notified.
  */
 
-type Deps = { store: Pick<Store, 'getMany' | 'commit'>; subjectIndex: Pick<SubjectIndex, 'load'> };
+type Deps = {
+  store: Pick<Store, 'getMany' | 'commit'>;
+  subjectIndex: Pick<SubjectIndex, 'load'>;
+  definitions: Pick<Definitions, 'find'>;
+};
 
 type Request = {
   /** An approval to include even if the subject index has dropped it. */
@@ -43,7 +49,7 @@ type PlannedUpdate = { readonly next: Approval; readonly raw: Row['raw']; write:
 /** This many maximum-size records fit in one commit, along with their successors. */
 const PER_COMMIT = 8;
 
-export function createMarks({ store, subjectIndex }: Deps) {
+export function createMarks({ store, subjectIndex, definitions }: Deps) {
   async function loadRows(subject: SubjectKey, including: ApprovalId | undefined): Promise<readonly Row[]> {
     const ids = new Set([...(await subjectIndex.load(subject)).approvals, ...(including ? [including] : [])]);
     const values = await store.getMany([...ids].map((key) => ({ entity: 'approval', key })));
@@ -56,7 +62,8 @@ export function createMarks({ store, subjectIndex }: Deps) {
     { including, note }: Request,
   ): Promise<readonly Approval[] | undefined> {
     const rows = await loadRows(subject, including);
-    const planned = planUpdates(rows, note);
+    const archived = await findArchivedDefinitions(definitions, statesOf(rows));
+    const planned = planUpdates(rows, archived, note);
     const isCommitted = await commitChanged(planned);
     return isCommitted ? planned.map(({ next }) => next) : undefined;
   }
@@ -80,14 +87,23 @@ export function createMarks({ store, subjectIndex }: Deps) {
   }
 
   return {
+    areStale: async (onSubject: readonly Approval[]): Promise<boolean> =>
+      hasStaleListings(onSubject, await findArchivedDefinitions(definitions, onSubject)),
+
     /** Writes only what is out of date. Returns the subject's approvals. */
     update: (subject: SubjectKey, request: Request = {}): Promise<readonly Approval[]> =>
       retryOnConflict(`approvals of ${subjectRef(subject)}`, () => tryToUpdate(subject, request)),
   };
 }
 
-function planUpdates(rows: readonly Row[], note: Request['note']): readonly PlannedUpdate[] {
-  const listingFor = listingsInSeries(rows.map(({ stored }) => stored.state));
+const statesOf = (rows: readonly Row[]): readonly Approval[] => rows.map(({ stored }) => stored.state);
+
+function planUpdates(
+  rows: readonly Row[],
+  archived: readonly DefinitionId[],
+  note: Request['note'],
+): readonly PlannedUpdate[] {
+  const listingFor = listingsInSeries(statesOf(rows), archived);
   return rows.map((row) => {
     const { state } = row.stored;
     const listing = { ...state.listing, ...listingFor(state), ...note?.(state) };

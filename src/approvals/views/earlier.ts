@@ -27,6 +27,8 @@ function isShownInFull(approval: Approval, subjectApprovals: readonly Approval[]
   if (approval.status === 'pending') return true;
   const isArchivedOrDeleted = approval.shelved !== undefined;
   if (isArchivedOrDeleted) return false;
+  const isOfArchivedDefinition = !isDirect(approval.definition) && approval.listing?.isBesideDefinition === true;
+  if (isOfArchivedDefinition && approval.settled) return false;
 
   const successors = openOrApprovedAfter(approval, subjectApprovals);
   // A newer request takes over the next step at once, although the older record learns of it only through the queue.

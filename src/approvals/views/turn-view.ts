@@ -1,6 +1,7 @@
 import type { PersonId } from '../../base/shared/brand';
 import { sectionsAsReadBy } from '../../site/subjects/core/comparison/change-section';
 import { lastApprovedVersionOf, versionUrl } from '../core/content/page-versions';
+import { isDirect } from '../core/direct';
 import type { Approval } from '../core/model';
 import { awaitsEditRenewal, editRenewalAt } from '../core/turns/edit-renewal';
 import { awaitsRequest } from '../core/turns/edit-state';
@@ -39,7 +40,7 @@ export function toTurnsView(approval: Approval, viewer?: PersonId): TurnsView {
     wait: waitOf(approval),
     renewsAt: awaitsEditRenewal(approval) ? editRenewalAt(approval) : undefined,
     ...renewalViewOf(approval),
-    isBesideDefinition: approval.listing?.isBesideDefinition,
+    isBesideDefinition: isDirect(approval.definition) ? approval.listing?.isBesideDefinition : undefined,
     notRenewed: obstacleText(approval) ?? (awaitsRequest(approval) ? notRenewedText(approval) : undefined),
     unreadable:
       unreadable && (status === 'pending' || status === 'approved') ? unreadableAdvice[subject.kind] : undefined,

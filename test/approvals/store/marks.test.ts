@@ -66,7 +66,7 @@ describe('marking a subject’s approvals', () => {
     expect(marked.map((each) => [stageOf(each), rankedStageOf(each) ?? []].flat().join('/')).join(' ')).toBe(stages);
     expect(marked.at(-1)?.listing?.renews?.state).toBe(renewedState);
     expect(marked.slice(1, -1).filter(needsNewApproval)).toEqual([]);
-    expect([hasStaleListings(series), hasStaleListings(marked)]).toEqual([true, false]);
+    expect([hasStaleListings(series, []), hasStaleListings(marked, [])]).toEqual([true, false]);
   });
 
   const about = (like: Approval, text: string, version: number): Approval => ({
@@ -175,7 +175,7 @@ describe('marking a subject’s approvals', () => {
     const series = [numbered(0, APPROVED), numbered(1, PENDING)];
     for (const each of series) await save(each);
 
-    expect([hasStaleListings(series.slice(0, 1)), hasStaleListings(series)]).toEqual([false, true]);
+    expect([hasStaleListings(series.slice(0, 1)), hasStaleListings(series, [])]).toEqual([false, true]);
     expect(hasStaleListings(await marksOn().update(PAGE))).toBe(false);
   });
 });

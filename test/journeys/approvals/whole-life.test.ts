@@ -4,10 +4,11 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import type { SpaceRows } from '../../../src/app/contract';
 import { DAY_MS } from '../../../src/base/shared/durations';
+import { pagesWithoutApproval } from '../../../static/app/src/space/existing/search';
 import { openApi } from '../../support/api-client';
 import { actionsOf, wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, type Place, RETURN_POLICY, SHOP_1, step } from '../../support/story';
-import { askWorkflowRule, type Site, type State, SURFACES } from '../../support/subject-surfaces';
+import { askWorkflowRule, findsPage, loadSpace, type Site, type State, SURFACES } from '../../support/subject-surfaces';
 
 const { ada, cleo } = PEOPLE;
 const PLACES = [SHOP_1, RETURN_POLICY];
@@ -28,15 +29,16 @@ it('knows of each module in the manifest whether it shows a subject’s state', 
 });
 
 /** Policy is valid for 30 days, and is renewed 10 days before that. The work item and the page live the same life. */
-async function openLife() {
+async function openLife(onExpiry = 'expire') {
   const story = await openStory();
   const { sandbox } = story;
-  const deadline = { dueInMinutes: ANSWER_DAYS * 24 * 60, onExpiry: 'expire' };
+  const deadline = { dueInMinutes: ANSWER_DAYS * 24 * 60, onExpiry };
   const definitionId = await story.define('Policy', [step(['ben'], { deadline })], {
     terms: {
       changes: { onChange: 'mark' },
       validity: { days: 30, renewDaysBefore: 10 },
       onApproved: [{ type: 'add-label', label: 'approved' }],
+      onRejected: [{ type: 'add-label', label: 'declined' }],
     },
   });
   accepted(await story.admin('direct/save', { isOn: true, details: [], watched: [] }));
@@ -53,9 +55,43 @@ async function openLife() {
 
   const requestId = () => `at-${sandbox.clock.now()}`;
 
+  /** Open has every open request, each count equals its rows, and the page isn't among those without an approval. */
+  async function expectSpaceCounts(moment: string): Promise<void> {
+    const { rows, summary } = await loadSpace(story, { withSummary: true });
+    const { approvals } = await story.look(RETURN_POLICY);
+    const listed: Record<string, number> = {};
+    for (const show of ['approved', 'open', 'outdated', 'lapsed'])
+      listed[show] = (await loadSpace(story, { show })).rows.length;
+    const { pages: _, ...counts } = summary?.counts ?? {};
+
+    expect
+      .soft({
+        moment,
+        open: listed.open,
+        counts: Object.fromEntries(Object.entries(counts).map(([show, count]) => [show, Object(count).value])),
+        hasPagesToRequest: summary?.hasPagesToRequest,
+        hasNoApproval: await findsPage(story, pagesWithoutApproval(summary?.space.key ?? ''), RETURN_POLICY.id),
+      })
+      .toEqual({
+        moment,
+        open: approvals.filter(({ state }) => state === 'pending').length,
+        counts: listed,
+        hasPagesToRequest: rows.some(({ state, open }) => (state === 'outdated' || state === 'lapsed') && !open),
+        hasNoApproval: false,
+      });
+  }
+
   return {
     story,
     onBoth,
+
+    async setArchived(archived: boolean): Promise<void> {
+      accepted(await story.admin('definitions/archive', { id: definitionId, archived }));
+      await story.settle(2);
+    },
+
+    hasRejectionLabel: () =>
+      PLACES.map(({ id }) => (sandbox.jira.workItem(id) ?? sandbox.confluence.page(id))?.labels.includes('declined')),
 
     async approve(): Promise<void> {
       await onBoth(async (place) => accepted(await story.decide('ben', 'approve', { place })));
@@ -87,6 +123,7 @@ async function openLife() {
           if (answer !== undefined) shown[`${name}, ${place.kind}`] = answer;
         }
       vi.useRealTimers();
+      await expectSpaceCounts(moment);
       // The rule comes last, because it corrects records that are behind.
       const byRule = await askWorkflowRule(site);
       const holds = state === 'approved' ? 'holds' : 'doesn’t hold';
@@ -113,8 +150,18 @@ async function openLife() {
 }
 
 it('shows what the workflow rule answers on every surface, through the life of a work item and a page', async () => {
-  const { story, onBoth, approve, askCleoDirectly, reachDay, expectEverywhere, labels, watchNotices } =
-    await openLife();
+  const {
+    story,
+    onBoth,
+    approve,
+    askCleoDirectly,
+    reachDay,
+    expectEverywhere,
+    labels,
+    watchNotices,
+    setArchived,
+    hasRejectionLabel,
+  } = await openLife();
   const requestAgain = () => onBoth(async (place) => accepted(await story.act('ada', { type: 'restart' }, place)));
   const acceptDirectly = () => onBoth(async (place) => accepted(await story.decide('cleo', 'approve', { place })));
 
@@ -167,6 +214,7 @@ it('shows what the workflow rule answers on every surface, through the life of a
   await askCleoDirectly();
   await acceptDirectly();
   await expectEverywhere('rejected, with an accepted direct request', 'rejected');
+  expect.soft(hasRejectionLabel()).toEqual([true, true]);
   const direct = (await story.look(RETURN_POLICY)).approvals.filter(({ isDirect }) => isDirect);
   expect.soft(direct.map(({ isBesideDefinition }) => isBesideDefinition)).toEqual([true, true]);
   const afterRejection = watchNotices();
@@ -176,4 +224,52 @@ it('shows what the workflow rule answers on every surface, through the life of a
   const { rows } = accepted(await story.inSpace<SpaceRows>('space-approvals', 'space/approvals', 'ada'));
   expect.soft(rows.find(({ state }) => state === 'rejected')?.approved).toMatchObject({ version: 2 });
   expect(afterRejection()).toEqual([]);
+
+  // No workflow rule can use an archived definition, so the direct requests give the state.
+  await setArchived(true);
+  expect
+    .soft(await labels())
+    .toEqual(['Direct request accepted', 'Direct request accepted', expect.not.stringMatching(/rejected/i)]);
+  for (const place of PLACES) {
+    const { approvals, earlier = [] } = await story.look(place);
+    const cards = approvals.filter(({ id }) => !earlier.includes(id));
+    expect
+      .soft(new Set(cards.map(({ isDirect, isBesideDefinition }) => isDirect && !isBesideDefinition)))
+      .toEqual(new Set([true]));
+  }
+  const rowsAfter = (await loadSpace(story)).rows;
+  expect.soft(new Set(rowsAfter.map(({ definition }) => definition.id))).toEqual(new Set(['def-direct']));
+  expect.soft(await story.search('batonState = accepted', ada.accountId)).toEqual([SHOP_1.id]);
+  expect.soft(await findsPage(story, 'batonPageState = accepted', RETURN_POLICY.id)).toBe(true);
+  expect.soft(story.sandbox.jira.workItem(SHOP_1.id)?.appFields['Baton approval']).not.toMatch(/rejected/i);
+  await setArchived(false);
+  await expectEverywhere('with the definition restored', 'rejected');
+});
+
+it('runs the actions of a deadline’s rejection only once the approval before the renewal has ended', async () => {
+  const { story, onBoth, approve, reachDay, expectEverywhere, hasRejectionLabel, watchNotices } =
+    await openLife('reject');
+  await onBoth((place) => story.start('Policy', { place }));
+  await approve();
+
+  await reachDay(20);
+  const afterSilence = watchNotices();
+  await reachDay(21 + ANSWER_DAYS);
+  await expectEverywhere('after the deadline has rejected the renewal', 'approved');
+  expect.soft(hasRejectionLabel()).toEqual([false, false]);
+  expect.soft(afterSilence().join()).toContain('The current approval is valid until');
+  expect.soft(afterSilence().join()).not.toContain('declined');
+  expect
+    .soft(JSON.stringify(story.sandbox.jira.workItem(SHOP_1.id)?.comments))
+    .toContain(
+      'Nobody objected to this renewal, so it doesn’t end the earlier approval. Baton skipped the actions that follow a rejection.',
+    );
+
+  await reachDay(29);
+  await onBoth(async (place) => accepted(await story.act('ada', { type: 'restart' }, place)));
+  await reachDay(30);
+  expect.soft(hasRejectionLabel()).toEqual([false, false]);
+  await reachDay(30 + ANSWER_DAYS);
+  await expectEverywhere('after the deadline has rejected a renewal past the validity', 'lapsed');
+  expect(hasRejectionLabel()).toEqual([true, true]);
 });

@@ -1,3 +1,4 @@
+import type { DefinitionId } from '../../../base/shared/brand';
 import { currentContent, isDeleted, isRenewal, isSameContent, renewalTimeOf } from '../approval';
 import { rejectsFilesOf } from '../content/attachments';
 import { closingContent } from '../content/page-versions';
@@ -34,13 +35,16 @@ export type Listing = NonNullable<Approval['listing']>;
 
 /**
  * Determines where each approval is listed, based on its series' verdict. The returned function accepts any approval in
- * `onSubject`.
+ * `onSubject`. Only `isBesideDefinition` depends on the `archived` definitions.
  */
 export function listingsInSeries(
   onSubject: readonly Approval[],
+  archived: readonly DefinitionId[] = [],
 ): (approval: Approval) => Omit<Listing, 'movedTo' | 'movedToId' | 'comparedVersion' | 'sameTextIn'> {
   const sorted = onSubject.toSorted(newestFirst);
   const successors = new Map(sorted.map((other) => [other.id, listedInsteadOf(other, sorted)]));
+
+  const shown = shownVerdictsOf(sorted, AS_RECORDED, archived).map(({ approval }) => approval.definition);
 
   const wasApproved = (other: Approval) =>
     other.status === 'approved' && !isDeleted(other) && (!isRetracted(other, sorted) || hasServedTerm(other, sorted));
@@ -67,7 +71,7 @@ export function listingsInSeries(
       failed: failedRequestAfter(approval, sorted),
       isFollowedUp: isFollowedUp(approval, sorted) || undefined,
       isRenewed: isRenewed(approval, sorted) || undefined,
-      isBesideDefinition: isBesideDefinition(approval, sorted) || undefined,
+      isBesideDefinition: hasNoPartInState(approval, shown, archived) || undefined,
       isRequestedAgain: successors.get(id)?.some((other) => startedAfterEnd(approval, other)) || undefined,
     };
   };
@@ -97,10 +101,16 @@ function renewalNotesOf(approval: Approval, series: readonly Approval[]): Pick<L
   return { renewal, renews: { id, validUntil, state } };
 }
 
-const isBesideDefinition = ({ definition, status }: Approval, onSubject: readonly Approval[]): boolean =>
-  isDirect(definition) &&
-  status !== 'pending' &&
-  shownVerdictsOf(onSubject, AS_RECORDED).some(({ approval }) => !isDirect(approval.definition));
+/** Whether the subject's state passes over this closed approval. `shown` has the definitions that the state comes from. */
+function hasNoPartInState(
+  { definition, status }: Approval,
+  shown: readonly Approval['definition'][],
+  archived: readonly DefinitionId[],
+): boolean {
+  if (status === 'pending') return false;
+  if (isDirect(definition)) return shown.some((other) => !isDirect(other));
+  return archived.includes(definition.id) && !shown.some(({ id }) => id === definition.id);
+}
 
 const isRenewed = (approval: Approval, onSubject: readonly Approval[]): boolean =>
   approval.status === 'approved' &&
@@ -175,8 +185,8 @@ function hasServedTerm(approval: ClosedApproval, onSubject: readonly Approval[])
 }
 
 /** Whether the stored listings of a subject's approvals are out of date. */
-export function hasStaleListings(onSubject: readonly Approval[]): boolean {
-  const listingFor = listingsInSeries(onSubject);
+export function hasStaleListings(onSubject: readonly Approval[], archived: readonly DefinitionId[]): boolean {
+  const listingFor = listingsInSeries(onSubject, archived);
   return onSubject.some((approval) => listingKey(listingFor(approval)) !== listingKey(approval.listing));
 }
 

@@ -9,9 +9,9 @@ import { isForbiddenByJira } from '../../../site/subjects/core/writes/obstacles'
 import { findStateFieldId, type StateFieldIdDeps } from '../../../site/subjects/fields/state-field-id';
 import { isTrial } from '../../core/approval';
 import type { Approval } from '../../core/model';
+import { findArchivedDefinitions } from '../../definition/archived';
 import { createApprovalQueries } from '../../store/store';
 import { createSubjectIndex, type SubjectEntry } from '../../store/subject-index';
-import { findArchivedDefinitions } from '../archived';
 import { toStateFieldValue } from './state-field-value';
 
 /**

@@ -13,7 +13,6 @@ import {
 } from '../../core/turns/edit-renewal';
 import { takenOverBy, turnRequestIdOf, withPeopleOf } from '../../core/turns/next-request';
 import { renewalOf } from '../../core/verdict/follow-up';
-import { hasStaleListings } from '../../core/verdict/series';
 import { seriesOf } from '../../core/verdict/verdict';
 import type { StoredApproval } from '../../store/store';
 import type { Process } from '../process';
@@ -79,7 +78,7 @@ async function readForRenewal(deps: EditRenewalDeps, process: Process, current: 
 /** Updates the approval's `listing`, its notes about the subject's other approvals, and returns the reloaded record. */
 export async function updateListing(deps: EditRenewalDeps, stored: StoredApproval): Promise<StoredApproval> {
   const onSubject = (await deps.loadApprovals(stored.state.subject)).map(({ state }) => state);
-  if (hasStaleListings(onSubject)) await markSeries(deps, onSubject);
+  if (await deps.marks.areStale(onSubject)) await markSeries(deps, onSubject);
   return (await deps.approvals.load(stored.state.id)) ?? stored;
 }
 

@@ -15,7 +15,7 @@ import {
 } from '../../../site/subjects/writing/as-viewer';
 import type { Approval } from '../../core/model';
 import { voidReasonOf } from '../../core/verdict/verdict';
-import { findArchivedDefinitions } from '../../notify/archived';
+import { findArchivedDefinitions } from '../../definition/archived';
 import { type InheritedMarkDeps, removeInheritedMarks } from '../../notify/copies/inherited-marks';
 import { isMarkWrite } from '../../notify/keys';
 import { withEnvironment } from '../../notify/subject/environment';
