@@ -9,6 +9,7 @@ import { requestRoundOf } from '../../messaging/core/replaced';
 import { seenOf } from '../core/content/seen';
 import type { DecisionAttempt } from '../core/deadlines/silence';
 import type { Approval, Decision, DecisionKind } from '../core/model';
+import { textIn } from '../core/person-command';
 import { readersOf, roundOf } from '../core/steps/steps';
 import { eventSequence } from '../notify/keys';
 import type { BUTTONS, FORMS } from '../notify/slack/actions';
@@ -24,6 +25,12 @@ import { DECISION_KINDS, type SlackCommand, slackCommand } from '../schema/submi
 /** Parses a queued command. A decision without `seen` counts only if the content hasn't changed. */
 export function queuedCommand(approval: Approval, queued: unknown): SlackCommand {
   return readOrThrow(slackCommand, { seen: seenIn(approval, {}), ...Object(queued) }, 'Slack command');
+}
+
+/** What the person typed for a queued command, if anything. */
+export function queuedText(queued: unknown): string | undefined {
+  const command = slackCommand.safeParse(queued).data;
+  return command && textIn(command);
 }
 
 /** The decision that a button or form stands for. */

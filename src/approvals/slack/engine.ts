@@ -20,7 +20,7 @@ import type { ApprovalUpkeep } from '../process/upkeep';
 import type { SlackCommand } from '../schema/submission-schema';
 import type { Approvals } from '../store/approvals';
 import { approvalCodec, type StoredApproval } from '../store/store';
-import { attemptIn, commandFor, queuedCommand } from './commands';
+import { attemptIn, commandFor, queuedCommand, queuedText } from './commands';
 import type { DialogServices } from './reading/load';
 import { retryAskedBy } from './retry-click';
 
@@ -150,7 +150,7 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
     parse: (stored) => toRecord(approvalCodec.parse(stored)),
     async run(record, what, id, receipt) {
       const stored = await approvals.load(record);
-      if (stored === undefined) return err(refused('not-found'));
+      if (stored === undefined) return err(refused('not-found', undefined, queuedText(what)));
       if (Object(what).type === RETRY) return deps.retryAction(stored.state, what);
       if (Object(what).type === REQUEST_AGAIN) return deps.requestAgain(stored, what, id);
       const command = queuedCommand(stored.state, what);

@@ -46,6 +46,19 @@ it('keeps that form open if the step has closed, even before the chosen account 
   expectOpenWith(story, await story.submit('ben', { person: PEOPLE.ada.slack, reason: 'Away' }), 'person', 'Too late');
 });
 
+it('returns the typed reason in one message if only the check finds that the person has no account', async () => {
+  const story = await openStory();
+  await story.define('Check', [step(['ben'])]);
+  await story.start('Check');
+  await story.press('ben', 'reassign-approval');
+  const before = story.headlines('ben').length;
+
+  await story.submit('ben', { person: 'U0NOACCOUNT', reason: 'Knows the numbers' });
+
+  expect(story.headlines('ben')).toHaveLength(before + 1);
+  expect(story.message('ben').text).toMatch(/doesn’t know this person’s Atlassian account.*Knows the numbers/s);
+});
+
 it.each([1, 4])(
   'keeps the form to reassign work open if its holder chooses themselves, with %i items',
   async (count) => {

@@ -5,7 +5,7 @@ import { decide } from '../../../src/approvals/core/decide';
 import type { ApprovalEvent } from '../../../src/approvals/core/event';
 import type { Approval } from '../../../src/approvals/core/model';
 import type { ApprovalClick } from '../../../src/approvals/core/person-command';
-import { submit as addClick } from '../../../src/approvals/core/submit';
+import { submit as addClick, refusalEvent } from '../../../src/approvals/core/submit';
 import { createInbox } from '../../../src/approvals/notify/inbox';
 import { approvalButtons } from '../../../src/approvals/notify/slack/actions';
 import { createClickAnswers } from '../../../src/approvals/notify/slack/click-answers';
@@ -112,6 +112,8 @@ export type Setting = {
   /** The approval at the time of writing, if it changed after reading. */
   meanwhile?: Approval;
   refusal?: ApprovalRefusal;
+  /** The approval was deleted after the click. */
+  isGone?: boolean;
   handleFails?: Error;
   handleHangs?: boolean;
   readFails?: Error;
@@ -256,7 +258,7 @@ export function givenBridge(setting: Setting = {}) {
     approvals: {
       async load(id) {
         did.push('load');
-        return id === present.state.id ? present : undefined;
+        return id === present.state.id && !setting.isGone ? present : undefined;
       },
       noteRefused: async (_stored, attempt) => void attempts.push(attempt),
       queueCheck: async () => void did.push('queue check'),
@@ -443,9 +445,19 @@ export function givenBridge(setting: Setting = {}) {
       await answers.confirmApplied(each, present.state);
     }
   }
+  /** Answers the stored clicks as the relay does after their check has refused them. */
+  async function refuseWaiting(because: ApprovalRefusal) {
+    const outbox = waiting.splice(0).map((each) => ({
+      event: refusalEvent(each, because),
+      at: clock.now(),
+      sequence: present.sequence + 1,
+      correlation: each.correlation,
+    }));
+    await createClickAnswers({ bridge, clock, connections }).sendRefusals(present.state, outbox);
+  }
   const seen = { did, handled, attempts, tasks, written, told, opened, shown, homes, posts, readOut, saved, events };
   const actions = { send, click, submit, pressAtHome, command, event, drain, check, present: () => present.state };
-  return { bridge, engines, clock, log, row, ...seen, ...actions };
+  return { bridge, engines, clock, log, row, ...seen, ...actions, refuseWaiting };
 }
 
 /** The record id in a token. In these tests, it always refers to the test's approval. */
