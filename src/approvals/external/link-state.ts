@@ -2,8 +2,15 @@ import { type Instant, isExternal, type PersonId } from '../../base/shared/brand
 import { isDeleted } from '../core/approval';
 import { isDecisionOffered } from '../core/commands/checks';
 import { keepsWaiting, silenceClockOf } from '../core/deadlines/overdue';
-import type { Approval, ApprovalOutcome, Decision, DecisionKind, OpenStep, Step } from '../core/model';
-import { decisionOfferOrRefusal, undoOffer } from '../core/offers/offers';
+import type { Approval, ApprovalOutcome, Decision, DecisionKind, Step } from '../core/model';
+import {
+  type ActionOffer,
+  decisionOfferOrRefusal,
+  linkQuestionOffer,
+  type StepToDecide,
+  type UndoOffer,
+  undoOffer,
+} from '../core/offers/offers';
 import { isUnnamedAddress } from '../core/steps/eligibility';
 import { hasLostSeat, hasOutsideSeat } from '../core/steps/outsiders';
 import type { Seat } from '../core/steps/seat';
@@ -19,7 +26,8 @@ export type LinkState =
   | {
       readonly type: 'open';
       readonly person: PersonId;
-      readonly step: OpenStep;
+      readonly step: StepToDecide;
+      readonly ask?: ActionOffer<'ask-via-link'>;
       readonly kinds: readonly DecisionKind[];
       /** Whether only one option of a vote can be chosen. */
       readonly oneOption: boolean;
@@ -34,7 +42,7 @@ export type LinkState =
       readonly step: Step;
       readonly decision: Decision;
       readonly inPlaceOf?: PersonId;
-      readonly mayWithdraw: boolean;
+      readonly undo?: UndoOffer;
     }
   | { readonly type: 'closed'; readonly outcome: ApprovalOutcome }
   | { readonly type: BlockedState };
@@ -80,7 +88,7 @@ export function linkStateOf(
       person,
       step,
       decision: decidedSeat.decision,
-      mayWithdraw: undoOffer(approval, person, { step: link.step, at }) !== undefined,
+      undo: undoOffer(approval, person, { step: link.step, at }),
       inPlaceOf: decidedSeat.id === person ? undefined : decidedSeat.id,
     };
   }
@@ -106,6 +114,7 @@ function undecidedState(
     type: 'open',
     person,
     step,
+    ask: linkQuestionOffer(approval, person, { step: stepIndex, at }),
     kinds: KINDS.filter((kind) => isDecisionOffered(step, kind)),
     oneOption: step.vote?.choice === 'single' || isEscalatedTo(step, approver),
     seat: seat.value,

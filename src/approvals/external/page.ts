@@ -49,7 +49,7 @@ export function renderForm(
   const title = `${kind} requested: ${subjectName({ ...approval.subject, title: (content ?? approval.subject).title })}`;
   const requester = html`<bdi>${nameOf(approval.requester)}</bdi>`;
   const onBehalf = open.inPlaceOf === undefined ? NOTHING : html` You decide for <bdi>${nameOf(open.inPlaceOf)}</bdi>.`;
-  const fields = html`${questionFields(context, open.person, { fault, sent })}
+  const fields = html`${questionFields(context, open, { fault, sent })}
 ${renderDecisions(context, open.person)}
 ${renderBackground(context, open)}
 ${content === undefined ? renderTypedText({ comment: sent?.comment }) : decisionFields(open, context, { fault, sent })}`;
@@ -111,7 +111,7 @@ export function renderUsed(
   context: ExternalPageContext,
   { justNow, fault, sent }: FormResult,
 ): PageAnswer {
-  const { step, decision, mayWithdraw } = used;
+  const { step, decision, undo } = used;
   const { approval, nameOf } = context;
   // If the policy ignores changes, the record doesn't know which state of a work item was shown.
   const knowsDecidedContent = approval.terms.changes.onChange !== 'ignore';
@@ -129,7 +129,7 @@ ${renderFacts(context, step, decision.version)}
 ${renderTypedText(sent)}
 ${ownQuestions(context, used.person)}
 ${renderDecisions(context, used.person)}
-${mayWithdraw ? withdrawForm(context) : html`<p>You can close this page.</p>`}
+${undo ? withdrawForm(context) : html`<p>You can close this page.</p>`}
 ${knowsDecidedContent ? versionFooter({ digest: decision.basis, version: decision.version }) : NOTHING}`,
   );
 }

@@ -13,6 +13,7 @@ import { actingRequester } from '../core/steps/stand-in';
 import { deadlineZoneOf } from '../notify/words/due';
 import { faultAt, renderTypedText, type UnsavedForm } from './form';
 import type { ExternalPageContext } from './layout';
+import type { OpenLinkState } from './link-state';
 
 /** The part of the decision page where an external approver asks questions, and reads the answers. */
 
@@ -35,11 +36,15 @@ function renderQuestionAndAnswer({ approval, nameOf, comments }: ExternalPageCon
   return html`<div class="content">${renderMessage('You', question)}${answer}</div>`;
 }
 
-export function questionFields(context: ExternalPageContext, person: PersonId, unsaved: UnsavedForm): Html {
+export function questionFields(
+  context: ExternalPageContext,
+  { person, ask }: OpenLinkState,
+  unsaved: UnsavedForm,
+): Html {
   const requester = context.nameOf(actingRequester(context.approval));
   const left = questionsLeft(context.approval, person);
   const question = unsaved.sent?.question ?? '';
-  if (left <= 0)
+  if (ask === undefined)
     return html`<p class="hint">For more questions, contact <bdi>${requester}</bdi> directly.</p>${renderTypedText({ question })}`;
   const { attributes, message } = faultAt('question', unsaved);
   const isUnfolded = unsaved.fault?.at === 'question' || question !== '';

@@ -6,7 +6,7 @@ import type { Review } from '../../messaging/templates/review';
 import { type ChangeSection, listsChanges, sectionsAsReadBy } from '../../site/subjects/core/comparison/change-section';
 import { closingVersionOf } from '../core/content/page-versions';
 import type { Approval, Step } from '../core/model';
-import { decisionOffer, questionOffer, reassignOffer } from '../core/offers/offers';
+import { decisionOffer, linkQuestionOffer, questionOffer, reassignOffer } from '../core/offers/offers';
 import { fieldsNaming, isOwnRequest, type Seat } from '../core/steps/seat';
 import { questionRemarks, type Remark, type RemarkReader, remarksOf, withAnsweredWordsWhole } from './remarks';
 import type { OfferedActions } from './slack/buttons';
@@ -107,6 +107,7 @@ export function cardOf(approval: Approval, reader: CardReader): ApprovalCard {
       decide: decisionOffer(approval, id, { step: seat.index })?.step,
       reassign: reassignOffer(approval, id, { step: seat.index }),
       ask: isOutside ? undefined : questionOffer(approval, id, { step: seat.index }),
+      askViaLink: isOutside ? linkQuestionOffer(approval, id, { step: seat.index }) : undefined,
       isChanged: change?.isSinceAsked,
       hasChanges: listsChanges(sections),
       // The earlier approvals that a rejection would overrule.

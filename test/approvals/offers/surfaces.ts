@@ -1,7 +1,11 @@
+import { currentContent } from '../../../src/approvals/core/approval';
 import type { ApprovalCommand } from '../../../src/approvals/core/command';
 import { possibleDecidersIn } from '../../../src/approvals/core/deadlines/reminding';
 import type { Approval, CommandCaller, DecisionKind } from '../../../src/approvals/core/model';
 import { readersOf, roundOf } from '../../../src/approvals/core/steps/steps';
+import { linkStateOf } from '../../../src/approvals/external/link-state';
+import { renderForm, renderUsed } from '../../../src/approvals/external/page';
+import { toSignOffs } from '../../../src/approvals/macro/view';
 import { createInbox } from '../../../src/approvals/notify/inbox';
 import { turnKeyOf } from '../../../src/approvals/notify/keys';
 import { turnNoticesOf } from '../../../src/approvals/notify/planning/turn-notices';
@@ -12,11 +16,21 @@ import { onwardButtons } from '../../../src/approvals/slack/reading/onward';
 import { toApprovalView } from '../../../src/approvals/views/approval-view';
 import type { AllowedActionsView } from '../../../src/approvals/views/contract';
 import { allowedActionsOf } from '../../../src/approvals/views/may-view';
-import { type AccountId, type Instant, type PersonId, toAccountId } from '../../../src/base/shared/brand';
+import { type AccountId, type Instant, isExternal, type PersonId, toAccountId } from '../../../src/base/shared/brand';
+import { NOTHING } from '../../../src/base/shared/html';
 import { DEFAULT_BEHAVIOR } from '../../../src/messaging/workspaces/model';
-import { inChannel, inSlack } from '../../support/approval-messages';
+import { inChannel, inMail, inSlack } from '../../support/approval-messages';
 import { crowd, notification, RITA } from '../../support/builders';
-import { ADMIN, addition, asker, question, reassignment, reminder, shelving } from '../../support/commands';
+import {
+  ADMIN,
+  addition,
+  asker,
+  question,
+  reassignment,
+  reminder,
+  shelving,
+  voteClosing,
+} from '../../support/commands';
 import { fakeClock } from '../../support/fake-ports';
 import { storedOf } from '../../support/running-approvals';
 import { actionsOf } from '../../support/slack-reading';
@@ -170,7 +184,77 @@ function commandsInPanel(approval: Approval, by: CommandCaller, may: AllowedActi
   } as Record<string, readonly ApprovalCommand[] | undefined>;
 }
 
+const decidingIn = ({ steps }: Approval, click: Click): ApprovalCommand =>
+  deciding(steps[click.step]?.vote ? 'vote' : 'approve')(click);
+
+const askingViaLink = ({ by, step }: Click): ApprovalCommand => ({ type: 'ask', by, step, comment, viaLink: true });
+
+/** The buttons on the page behind an external approver's link. */
+function externalPageOf({ approval, at }: Moment, { by, step }: Click, round: number): readonly Offered[] {
+  const link = { approval: approval.id, step, round, person: by, expiresAt: Number.MAX_SAFE_INTEGER };
+  const state = linkStateOf(approval, link, { markOf: String, at });
+  if (state.type !== 'open' && state.type !== 'used') return [];
+  const context = {
+    approval,
+    sequence: 1,
+    company: { name: 'Lighthouse', host: 'lighthouse.example' },
+    nameOf: String,
+    comments: new Map(),
+    content: { markup: NOTHING, title: '', digest: currentContent(approval).digest, isWhole: true },
+  };
+  const { body } = state.type === 'open' ? renderForm(state, context, {}) : renderUsed(state, context, {});
+  return [...body.matchAll(/<button name="decision" value="([^"]+)"/g)].flatMap(([, name = '']) => {
+    if (name === 'ask') return [{ name, commands: [askingViaLink({ by, step })] }];
+    if (!Object.hasOwn(BUTTONS, name)) throw new Error(`The page has the unknown button ${name}`);
+    return offeredBy([name], [{ by, step }]);
+  });
+}
+
+/** An email has only a link, so its offers are the words that promise an action. */
+const EMAIL_PROMISES: Record<string, readonly [RegExp, (click: Click, approval: Approval) => ApprovalCommand]> = {
+  decide: [/Decide in (Jira|Confluence)|Review and decide/, (click, approval) => decidingIn(approval, click)],
+  ask: [/use the approval’s menu/, ({ by, step }) => question(by, step)],
+  'ask via link': [/ask a question before you decide|To ask a question, select/, askingViaLink],
+  'request-again': [/You can select Request (again|now)/, ({ by }) => restarting(asker(by))],
+};
+
+async function emailOf(approval: Approval, row: ReturnType<typeof notification>): Promise<readonly Offered[]> {
+  const { text } = await inMail(approval, row);
+  const click = { by: row.recipient as AccountId, step: row.step };
+  return Object.entries(EMAIL_PROMISES).flatMap(([name, [words, toCommand]]) =>
+    words.test(text) ? [{ name, commands: [toCommand(click, approval)] }] : [],
+  );
+}
+
+/** The macro's `decide` opens the byline, where a moderator also closes a vote. `request` starts a new approval. */
+function macroOf({ approval, at }: Moment, by: AccountId): readonly Offered[] {
+  const { digest, version = 1 } = currentContent(approval);
+  const signOffs = toSignOffs([{ approval, digest, version }], [approval], { at, viewer: by });
+  return signOffs.flatMap(({ action: name, returned }): readonly Offered[] => {
+    if (name === undefined || name === 'request') return [];
+    if (name === 'resubmit')
+      return [{ name, commands: [{ type: name, by: asker(by), step: returned?.step ?? -1, seen: approval.basis }] }];
+    const commands = approval.steps.flatMap(({ vote }, step) => [
+      decidingIn(approval, { by, step }),
+      ...[undefined, ...(vote?.options.keys() ?? [])].map((option) => voteClosing(by, option, step)),
+    ]);
+    return [{ name, commands }];
+  });
+}
+
 export const SURFACES = {
+  'external page': (moment) =>
+    requestsIn(moment.approval).flatMap(({ recipient, step, round }) =>
+      recipient && isExternal(recipient)
+        ? externalPageOf(moment, { by: recipient as PersonId as AccountId, step }, round)
+        : [],
+    ),
+
+  email: async ({ drawn }) =>
+    (await Promise.all([...requestsIn(drawn), ...noticesIn(drawn)].map((row) => emailOf(drawn, row)))).flat(),
+
+  macro: (moment) => PEOPLE.flatMap((by) => macroOf(moment, by)),
+
   request: ({ drawn }) =>
     requestsIn(drawn).flatMap((row) =>
       offeredBy(actionsOf(inSlack(drawn, row)), [{ by: row.recipient as AccountId, step: row.step }]),

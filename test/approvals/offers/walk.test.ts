@@ -6,8 +6,19 @@ import { decide } from '../../../src/approvals/core/decide';
 import type { Definition } from '../../../src/approvals/core/definition';
 import type { Approval } from '../../../src/approvals/core/model';
 import { withDelegationsAt } from '../../../src/approvals/core/steps/seat';
-import type { Instant } from '../../../src/base/shared/brand';
-import { crowd, decision, definition, groupStep, MINUTE_MS, RITA, terms, vote } from '../../support/builders';
+import { type Instant, toExternalId } from '../../../src/base/shared/brand';
+import {
+  crowd,
+  decision,
+  definition,
+  EVE,
+  externalStep,
+  groupStep,
+  MINUTE_MS,
+  RITA,
+  terms,
+  vote,
+} from '../../support/builders';
 import { asker, delegate, question, reminder, staffing, TICK, voteFor, withdrawal } from '../../support/commands';
 import { type Dated, later } from '../../support/running-approvals';
 import { someDefinition, someHistory } from '../core/arbitraries';
@@ -20,6 +31,7 @@ type Story = readonly [Definition, readonly Dated[]];
 
 const SEED = 1;
 const NO_SEQUENCE = 10_000;
+const ZOE = toExternalId('zoe@partner.example');
 const [ANA, BO, CY, DI, MODERATOR] = crowd(5);
 
 /** Each new state, at once and 20 minutes later. By then, timers have run. */
@@ -75,16 +87,39 @@ const SHARED_DELEGATE: Story = [
   ],
 ];
 
+/** An external approver uses up her questions, and undoes a decision. The other one then requests changes. */
+const OUTSIDE_READERS: Story = [
+  definition({
+    steps: [
+      externalStep(['eve@partner.example', 'zoe@partner.example'], { allow: { requestChanges: true, abstain: true } }),
+    ],
+    terms: terms({ undoMinutes: 10 }),
+  }),
+  [
+    staffing([EVE, ZOE]),
+    ...[EVE, EVE, EVE].map((by) => question(by)),
+    decision(EVE),
+    withdrawal(EVE),
+    decision(ZOE, 'request-changes', 'Shorter'),
+    withdrawal(ZOE),
+    decision(ZOE),
+    decision(EVE, 'reject', 'No'),
+  ],
+];
+
 it('accepts every offer of every surface', async () => {
   const stories = await fc.sample(fc.tuple(someDefinition, someHistory), { seed: SEED, numRuns: 25 });
 
-  const { taken, refused } = await takeOffers([SHARED_DELEGATE, ...stories]);
+  const { taken, refused } = await takeOffers([SHARED_DELEGATE, OUTSIDE_READERS, ...stories]);
 
   expect(refused).toEqual([]);
   expect(new Set(taken.map((each) => each.split(':')[0]))).toEqual(new Set(Object.keys(SURFACES)));
   expect(taken).toEqual(
     expect.arrayContaining([
       ...['withdraw', 'reassign-approval', 'ask-question'].map((name) => `request: ${name}`),
+      ...['approve', 'ask', 'withdraw'].map((name) => `external page: ${name}`),
+      ...['decide', 'ask', 'ask via link', 'request-again'].map((name) => `email: ${name}`),
+      ...['decide', 'resubmit'].map((name) => `macro: ${name}`),
       ...['remind', 'answer-question', 'request-again'].flatMap((name) => [`notice: ${name}`, `home: ${name}`]),
     ]),
   );

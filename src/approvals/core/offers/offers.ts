@@ -126,6 +126,16 @@ export const questionOffer = (
 ): ActionOffer<'ask'> | undefined =>
   offerIf(askQuestion(approval, { type: 'ask', by, step, comment: ANY_TEXT }, { at, sequence: UNUSED_SEQUENCE }));
 
+/** On the page behind a personal link. */
+export function linkQuestionOffer(
+  approval: Approval,
+  by: PersonId,
+  { step, at = knownTimeOf(approval, step) }: InStep,
+): ActionOffer<'ask-via-link'> | undefined {
+  const command = { type: 'ask', by, step, comment: ANY_TEXT, viaLink: true } as const;
+  return offerIf(askQuestion(approval, command, { at, sequence: UNUSED_SEQUENCE }));
+}
+
 /** `question` is the sequence of the event that asked it. */
 export function answerOffer(
   approval: Approval,

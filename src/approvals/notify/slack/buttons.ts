@@ -44,6 +44,8 @@ export type OfferedActions = {
   readonly timeZone?: string;
   readonly reassign?: ActionOffer<'reassign'>;
   readonly ask?: ActionOffer<'ask'>;
+  /** For a reader from outside, who asks on the page behind their link. */
+  readonly askViaLink?: ActionOffer<'ask-via-link'>;
   readonly answer?: ActionOffer<'answer'>;
   /** Leads from a notice back to the request, in the "Read and decide" dialog. */
   readonly review?: StepToDecide;
