@@ -1,3 +1,4 @@
+import { describeError } from '../base/shared/errors';
 import { lazilyFor } from '../base/shared/lazily';
 import type { RecordType, Services } from '../features/module';
 import { byPrefix } from '../messaging/bridge/engine';
@@ -16,5 +17,13 @@ export function createModuleDelivery(services: Services): DeliveryServices {
     return type && openNotifier(type);
   }
 
-  return createDeliveryServices(services, findNotifier, (copy) => queueCopySync(createEnqueue(services), copy));
+  const enqueue = createEnqueue(services);
+  return createDeliveryServices(services, findNotifier, {
+    queueCopySync: (copy) => queueCopySync(enqueue, copy),
+    // The messages have gone out, so a full queue must not fail their delivery.
+    queueHomeCheck: ({ team, user }) =>
+      enqueue({ type: 'home', team, user, onlyIfStale: true }).catch((error: unknown) =>
+        services.log.warn('follow-up-not-queued', { task: 'home', ...describeError(error) }),
+      ),
+  });
 }

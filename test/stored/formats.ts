@@ -23,6 +23,7 @@ const EXEMPT = [
   'messaging/bridge/events.ts',
   'messaging/delivery/channel-pace.ts',
   'messaging/delivery/default-channel/stored-checks.ts',
+  'messaging/delivery/open-homes.ts',
   'messaging/workspaces/inbound-check.ts',
   'site/people/person-cache.ts',
   'site/people/slack-user-search.ts',

@@ -28,7 +28,7 @@ type Deps = Parameters<typeof sendTaskList>[0] & {
   progress: Pick<ClickProgress, 'begin' | 'clearIfStranded'>;
   answers: Pick<ReturnType<typeof createLateAnswers>, 'refuse' | 'sendRefusal' | 'sendOnce'>;
   forms: Pick<Forms, 'fill' | 'noteNotShown'>;
-  home: Pick<AppHome, 'publish' | 'showDelay'>;
+  home: Pick<AppHome, 'publish' | 'showDelay' | 'updateIfStale'>;
   delegationsChanged: (whose: AccountId) => Promise<void>;
   connectionChanged: (event: ConnectionEvent) => Promise<void>;
 };
@@ -58,6 +58,7 @@ export function createTaskRunner(deps: Deps) {
       case 'fill':
         return fillForm(toLoadingForm(task));
       case 'home':
+        if (task.onlyIfStale) return home.updateIfStale(task.team, task.user);
         return task.showsDelay ? home.showDelay(task.team, task.user) : home.publish(task.team, task.user, task);
       case 'list':
         return answers.sendOnce(task.id, task, () => sendTaskList(deps, task));

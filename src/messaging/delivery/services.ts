@@ -20,6 +20,7 @@ import { createOutages, type Outages } from './failures/outages';
 import { reviewFailedWrites } from './failures/recovery';
 import type { ReadersAccessDeps } from './hiding/hide-subject';
 import { createListRows } from './lists/list-rows';
+import type { OpenHome } from './open-homes';
 import { createPreferences } from './preferences';
 import { createCopyContent } from './sending/clicked-copies';
 import { createDelivery } from './sending/deliver';
@@ -45,13 +46,19 @@ type Deps = Host &
     quota: Pick<Quota, 'pausedUntil' | 'admitBulk'>;
   };
 
+/** Work that delivery leaves to the Slack bridge. */
+type SlackFollowUps = {
+  queueCopySync: (copy: ClickedCopy) => Promise<void>;
+  queueHomeCheck: (home: OpenHome) => Promise<void>;
+};
+
 /**
  * Connects delivery to Slack, email and the subjects. `loadNotifier` returns undefined if no module owns the record.
  */
 export function createDeliveryServices(
   deps: Deps,
   loadNotifier: (record: string) => Promise<RecordNotifier | undefined>,
-  queueCopySync: (copy: ClickedCopy) => Promise<void>,
+  { queueCopySync, queueHomeCheck }: SlackFollowUps,
 ) {
   const { jira, mail, subjects, connections, clientOf, pacing } = deps;
   const outages = createOutages(deps, 'slack');
@@ -112,6 +119,7 @@ export function createDeliveryServices(
     loadSnapshot,
     reviewFailedWrites: (snapshot, rows) => reviewFailedWrites(deps, snapshot, rows),
     afterRedraw: syncMissedCopy,
+    queueHomeCheck,
     linkTo: createLinkTo({ connections, clientOf }),
     fetchChannelMembers: createMembership({ connections, clientOf }),
     surfaces: {

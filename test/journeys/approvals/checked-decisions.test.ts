@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { SandboxOptions } from '../../../sandbox/sandbox';
+import { HOME_OPEN_MS } from '../../../src/messaging/delivery/open-homes';
 import { openApi } from '../../support/api-client';
 import { choicesOf, clickFor, wordsOf } from '../../support/slack-reading';
 import {
@@ -182,9 +183,19 @@ describe.each(['tell', 'ask-again'])('after an edit under the policy "%s"', (pol
     },
   );
 
+  it('shows the edit in an App Home that is open', async () => {
+    const { story } = await givenPayment(policy);
+    await story.openHome('ben');
+
+    await story.editItem('SHOP-1', ada.accountId, EDIT);
+
+    expect(JSON.stringify(story.home('ben'))).toMatch(/Changed since you were asked.*900/);
+  });
+
   it('refuses a button in an App Home that was rendered before the edit', async () => {
     const { story } = await givenPayment(policy);
     await story.openHome('ben');
+    story.sandbox.clock.advance(HOME_OPEN_MS);
     await story.editItem('SHOP-1', ada.accountId, EDIT);
 
     await story.pressAtHome('ben', 'approve');

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
+import { HOME_OPEN_MS } from '../../../src/messaging/delivery/open-homes';
 import { openApi } from '../../support/api-client';
 import { actionsOf, wordsOf } from '../../support/slack-reading';
 import {
@@ -173,6 +174,7 @@ it('lets the requester vouch in App Home, only for the edit that it showed, and 
     'An approver edited',
   );
   expect(wordsOf(await story.openHome('ada'))).toContain('60');
+  story.sandbox.clock.advance(HOME_OPEN_MS);
   await edit(90);
   await story.pressAtHome('ada', 'request-again');
   expect(wordsOf(story.home('ada'))).toMatch(/edited again.*90/s);

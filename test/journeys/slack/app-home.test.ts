@@ -120,3 +120,48 @@ it('sends a daily digest on the chosen days, after quiet hours', async () => {
   expect(digests()).toHaveLength(2);
   expect(wordsOf(await story.openHome('ben'))).toMatch(/Last time, <!date.*Sent in Slack\./);
 });
+
+async function openHomeWithTwoRequests() {
+  const story = await openStory();
+  await story.define('Two', [step(['ben', 'cleo', 'dev'])]);
+  await story.start('Two');
+  await story.start('Two', { place: SHOP_2 });
+  await story.openHome('ben');
+  const approveButtons = () => choicesOf(story.home('ben')).filter((each) => each === 'approve');
+  return { story, approveButtons };
+}
+
+it('takes the buttons out of an open Home when someone else closes the approval', async () => {
+  const { story, approveButtons } = await openHomeWithTwoRequests();
+  expect(actionsOf(await story.openHome('ada')).filter((each) => each === 'remind')).toHaveLength(2);
+
+  await story.decide('cleo', 'reject', { comment: 'No' });
+
+  expect(approveButtons()).toHaveLength(1);
+  expect(wordsOf(story.home('ben'))).not.toContain('SHOP-1');
+  await story.settle(10);
+  expect(actionsOf(story.home('ada')).filter((each) => each === 'remind')).toHaveLength(1);
+});
+
+it('keeps the answer to the last click when it updates an open Home', async () => {
+  const { story, approveButtons } = await openHomeWithTwoRequests();
+  await story.pressAtHome('ben', 'approve');
+  const place = wordsOf(story.home('ben')).startsWith('You approved SHOP-1') ? SHOP_2 : undefined;
+
+  await story.decide('cleo', 'reject', { comment: 'No', place });
+
+  expect(approveButtons()).toEqual([]);
+  expect(wordsOf(story.home('ben'))).toMatch(/^You approved /);
+});
+
+it('leaves Home alone while its buttons work, and half an hour after its last use', async () => {
+  const { story } = await openHomeWithTwoRequests();
+  const opened = story.home('ben');
+
+  await story.decide('cleo', 'approve');
+  expect(story.home('ben')).toEqual(opened);
+
+  await story.settle(31);
+  await story.decide('dev', 'reject', { comment: 'No' });
+  expect(story.home('ben')).toEqual(opened);
+});

@@ -1,4 +1,4 @@
-import type { HomeView } from '@slack/types';
+import type { HomeView, KnownBlock } from '@slack/types';
 import type { Clock, Log, Store } from '../../../base/ports';
 import type { AccountId, PersonId, SlackTeamId, SlackUserId } from '../../../base/shared/brand';
 import { describeError, PermanentError } from '../../../base/shared/errors';
@@ -20,6 +20,7 @@ import { markIfTitlesOnly } from '../../blocks/titles-only';
 import type { SlackBehavior } from '../../core/delivery';
 import { type Inbox, type InboxLoader, namedIn, peopleIn } from '../../core/inbox';
 import { createOutages } from '../../delivery/failures/outages';
+import { HOME_OPEN_MS, type OpenHome, openHomeIn, openHomeRef, saveOpenHome } from '../../delivery/open-homes';
 import type { Connections } from '../../workspaces/connections';
 import type { Connection } from '../../workspaces/model';
 import type { ActionRunner } from '../clicks/action-runner';
@@ -37,6 +38,9 @@ type Client = Pick<SlackClient, 'publishHome'>;
 
 /** The outcome of the last action, shown at the top of the page, and the token for its Undo button. */
 type Reply = { readonly said?: string; readonly token?: string };
+
+/** `account` is undefined if the Slack user isn't linked to one. */
+type Page = { readonly account?: AccountId; readonly view: HomeView };
 
 type PeopleLoader = HomeFormDeps['loadKnownPeople'];
 
@@ -61,19 +65,20 @@ export type AppHomeDeps = Pick<HomeFormDeps, 'delegations' | 'ownSettings' | 'lo
   ownForms: Pick<OwnForms, 'resolveDecidingAccount'>;
 };
 
-/** App Home is published when a person opens it, and again after each action in it. */
+/** App Home is published when a person opens it, after each action in it, and when one of its buttons stops working. */
 export function createHome(deps: AppHomeDeps) {
   const { clock, log, senders, behavior, loadKnownPeople, loadInbox, connections, clientOf, followUp, forms } = deps;
   const { delegations, ownSettings, ownForms, away, pause } = deps;
 
-  async function publish(team: SlackTeamId, user: SlackUserId, reply?: Reply): Promise<void> {
+  /** `replaced` is the page to update if Baton, and not the person, has caused this. */
+  async function publish(team: SlackTeamId, user: SlackUserId, reply?: Reply, replaced?: OpenHome): Promise<void> {
     const connection = await connections.findByTeam(team);
     if (connection === undefined) return;
+    const until = replaced?.until ?? clock.now() + HOME_OPEN_MS;
+    const home = { team, user, until, hash: replaced?.hash, said: reply?.said, token: reply?.token };
     try {
       await createOutages(deps, 'slack').watchRefusals({ team, surface: 'home' }, () =>
-        publishUntilCurrent(clientOf(connection), user, async (loadPeople) =>
-          markIfTitlesOnly(renderHome(await buildContent({ team, user }, loadPeople, reply)), await behavior()),
-        ),
+        publishUntilCurrent(clientOf(connection), home),
       );
     } catch (error) {
       // Don't retry: after a conflict, the other writer corrects the page, and other permanent errors would recur.
@@ -91,24 +96,42 @@ export function createHome(deps: AppHomeDeps) {
     if (content.linked && hasDelayedClick(content.inbox)) await publish(team, user);
   }
 
+  /** Publishes an open page again, with its answer, if it has a button that it would no longer get. */
+  async function updateIfStale(team: SlackTeamId, user: SlackUserId): Promise<void> {
+    const account = (await senders.resolveLink(team, user))?.account;
+    const open = account && openHomeIn(await deps.store.getMany([openHomeRef(account)]), account, clock.now());
+    if (!open) return;
+    const offered = new Set(buttonsIn((await buildPage(open, loadKnownPeople)).view));
+    if (open.buttons.some((button) => !offered.has(button))) await publish(open.team, open.user, open, open);
+  }
+
   /**
    * Publishes the page, renders it again, and corrects it until the two agree, because it may have overwritten a newer
    * page from another invocation. The first rendering uses only stored names, so that a slow or failing lookup can't
    * hold back the page.
    */
-  async function publishUntilCurrent(
-    client: Client,
-    user: SlackUserId,
-    render: (loadPeople: PeopleLoader) => Promise<HomeView>,
-  ): Promise<void> {
-    let shown = await render(loadKnownPeople);
-    let { hash } = await client.publishHome(user, shown);
-    for (let correction = 1; correction <= MAX_CORRECTIONS; correction += 1) {
-      const latest = await render(deps.fetchPeople);
-      if (isSameJson(latest, shown)) return;
-      shown = latest;
-      ({ hash } = await client.publishHome(user, shown, hash));
+  async function publishUntilCurrent(client: Client, home: Omit<OpenHome, 'buttons'>): Promise<void> {
+    async function show({ account, view }: Page, replacedHash: string | undefined): Promise<string | undefined> {
+      const { hash } = await client.publishHome(home.user, view, replacedHash);
+      // This precedes the next rendering, so that either that or delivery notices a change in between.
+      if (account !== undefined) await saveOpenHome(deps.store, account, { ...home, hash, buttons: buttonsIn(view) });
+      return hash;
     }
+
+    let shown = await buildPage(home, loadKnownPeople);
+    let hash = await show(shown, home.hash);
+    for (let correction = 1; correction <= MAX_CORRECTIONS; correction += 1) {
+      const latest = await buildPage(home, deps.fetchPeople);
+      if (isSameJson(latest.view, shown.view)) return;
+      shown = latest;
+      hash = await show(shown, hash);
+    }
+  }
+
+  async function buildPage(home: Pick<OpenHome, 'team' | 'user'> & Reply, loadPeople: PeopleLoader): Promise<Page> {
+    const content = await buildContent(home, loadPeople, home);
+    const view = markIfTitlesOnly(renderHome(content), await behavior());
+    return { account: content.linked ? content.account : undefined, view };
   }
 
   async function buildContent(
@@ -179,10 +202,19 @@ export function createHome(deps: AppHomeDeps) {
     return 'Removed.';
   }
 
-  return { publish, showDelay, handleClick, openDelegation };
+  return { publish, showDelay, updateIfStale, handleClick, openDelegation };
 }
 
 export type AppHome = ReturnType<typeof createHome>;
+
+/** A button's block ID is part of it, because that says which content a decision is about. */
+const buttonsIn = ({ blocks }: HomeView): string[] =>
+  (blocks as KnownBlock[]).flatMap((block) => {
+    const accessories = block.type === 'section' && block.accessory ? [block.accessory] : [];
+    return (block.type === 'actions' ? block.elements : accessories).flatMap((element) =>
+      element.type === 'button' && element.value ? [[element.value, element.action_id, block.block_id].join(' ')] : [],
+    );
+  });
 
 const hasDelayedClick = ({ tasks }: Inbox): boolean => tasks.some(({ click }) => click?.isDelayed);
 

@@ -68,6 +68,7 @@ const task = z.discriminatedUnion('type', [
     said: z.optional(z.string()),
     token: z.optional(z.string()),
     showsDelay: z.optional(z.literal(true)),
+    onlyIfStale: z.optional(z.literal(true)),
   }),
   // Answers `/baton list`.
   z.object({ type: z.literal('list'), id: z.string(), team, user, responseUrl: z.optional(z.string()) }),

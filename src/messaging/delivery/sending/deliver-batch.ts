@@ -30,6 +30,7 @@ import { planFailureReports } from '../failures/failure-reports';
 import type { Outages } from '../failures/outages';
 import { prepareAccessNotices } from '../hiding/access-notices';
 import { followAccessChanges } from '../hiding/lost-access';
+import { hasButtonFor, type OpenHome, openHomeIn, openHomeRef } from '../open-homes';
 import { type PreferenceStore, quietHoursEnd } from '../preferences';
 import { notificationKey } from '../store';
 import { deliverInOrder, splitOffWrites } from '../writes/ordered-writes';
@@ -63,6 +64,8 @@ export type BatchDeliveryDeps = RowDeliveryDeps &
     askUnmentioned: (snapshot: Snapshot, request: Notification) => Promise<void>;
     /** The link to a row's message in Slack. */
     linkTo: (row: Notification) => Promise<string>;
+    /** Has an open App Home updated if one of its buttons no longer works. */
+    queueHomeCheck?: (home: OpenHome) => Promise<void>;
     directory: {
       /** `prefer` is the preferred workspace for reaching these people. */
       refs(ids: readonly AccountId[], prefer?: SlackTeamId): readonly StoreRef[];
@@ -170,9 +173,15 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
       await replaceMessagesBeforeReminders(delivered, batch);
       await deliverFollowUps(delivered, batch);
       retriesOnFailure.clear();
+      await checkOpenHomes(plan, batch);
     } finally {
       await queueRetries(record, new Map([...retriesOnFailure, ...batch.retries]), isBulk);
     }
+  }
+
+  async function checkOpenHomes(plan: readonly PlannedNotification[], { snapshot, values }: Batch): Promise<void> {
+    const homes = readersIn(plan).flatMap((account) => openHomeIn(values, account, clock.now()) ?? []);
+    for (const home of homes) if (hasButtonFor(home, snapshot.record)) await deps.queueHomeCheck?.(home);
   }
 
   /** Loads the rows, the readers' Slack users and preferences, Slack's pauses and the site's texts in one read. */
@@ -190,7 +199,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
       team,
       accounts: snapshot.accountsIn(plan.filter((planned) => preferredTeamOf(planned) === team)),
     }));
-    const readers = new Set(plan.flatMap((planned) => readerAccountOf(planned) ?? []));
+    const readers = readersIn(plan);
     const values = await store.getMany(
       distinctRefs([
         ...notifications.refsTo(record, [...plan, ...channelRequestsFor(snapshot, plan), ...parentRequestsOf(plan)]),
@@ -199,7 +208,8 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
           plan.flatMap((planned) => requestRepeatedBy(planned, snapshot) ?? []),
         ),
         ...lookups.flatMap(({ accounts, team }) => directory.refs(accounts, team)),
-        ...preferences.refs([...readers]),
+        ...preferences.refs(readers),
+        ...readers.map(openHomeRef),
         ...pauses.refs(teams),
         ...stateNoticeRefs(snapshot),
         WORDING,
@@ -369,6 +379,10 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     return slackLookup?.type === 'unresolved' ? at + slackLookup.retryAfterMs : at;
   }
 }
+
+const readersIn = (plan: readonly PlannedNotification[]): readonly AccountId[] => [
+  ...new Set(plan.flatMap((planned) => readerAccountOf(planned) ?? [])),
+];
 
 function requestRepeatedBy(
   { kind, step, recipient }: PlannedNotification,
