@@ -35,7 +35,7 @@ type Deps = HiddenSubjectDeps &
     queries: Pick<ApprovalQueries, 'loadMany'>;
     definitions: Pick<Definitions, 'listOfferedIds' | 'findListed'>;
     directSettings: Pick<DirectSettingsStore, 'isStoredAsOn'>;
-    upkeep: Pick<ApprovalUpkeep, 'catchUp'>;
+    upkeep: Pick<ApprovalUpkeep, 'catchUp' | 'checkUndo'>;
     approvals: Pick<Approvals, 'queueRead'>;
     correctMarks: (visit: Visit) => Promise<void>;
   };
@@ -103,14 +103,23 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
   async function catchUp(
     loaded: readonly StoredApproval[],
     { pageVersion, versionAt }: OpenedSubject,
+    viewer: AccountId,
   ): Promise<readonly StoredApproval[]> {
     const checked = await deps.checkVersions(loaded, { version: pageVersion, versionAt });
     return inParallel(1, checked, async (record) => {
-      if (!needsReadAtVisit(record.state, pageVersion)) return record;
+      if (!needsReadAtVisit(record.state, pageVersion)) return checkUndo(record, viewer);
       // Processing must not decide on the reads that the view has cached.
       deps.reads.endView();
-      return upkeep.catchUp(record, pageVersion);
+      return checkUndo(await upkeep.catchUp(record, pageVersion), viewer);
     });
+  }
+
+  /** Only a viewer whose Undo depends on a membership costs a lookup. */
+  async function checkUndo(stored: StoredApproval, viewer: AccountId): Promise<StoredApproval> {
+    const { undosTiedToMembership } = await import('../core/offers/undo-lock');
+    if (undosTiedToMembership(stored.state, viewer, deps.clock.now()).length === 0) return stored;
+    deps.reads.endView();
+    return upkeep.checkUndo(stored, viewer);
   }
 
   /** Has Baton read the work item itself for each approval that doesn't match what the viewer got. Returns whether there was one. */
@@ -157,7 +166,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
       if (opened === undefined) return { part: { approvals: noSubject(viewer) }, content: null };
       const { subject, name, pageVersion, workItem } = opened;
       const [{ entry, stored, ...snapshot }, accessWarning] = await Promise.all([
-        loadSnapshot(viewer.accountId, subject, { isBrief }, (loaded) => catchUp(loaded, opened)),
+        loadSnapshot(viewer.accountId, subject, { isBrief }, (loaded) => catchUp(loaded, opened, viewer.accountId)),
         fetchAccessWarning(deps, subject, () => loadOpenedFacts(opened)),
       ]);
       const isAhead = workItem !== undefined && stored.length > 0 && (await queueStaleApprovals(stored, workItem));

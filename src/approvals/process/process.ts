@@ -2,7 +2,7 @@ import { retryOnConflict } from '../../base/ledger/document';
 import { type Cause, type CommandId, correlationAfter } from '../../base/ledger/record';
 import { causedBy } from '../../base/ledger/tracing';
 import type { Clock, Log } from '../../base/ports';
-import type { Instant } from '../../base/shared/brand';
+import type { Instant, PersonId } from '../../base/shared/brand';
 import { describeError, PermanentError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import { isSameJson } from '../../base/shared/same-json';
@@ -57,6 +57,8 @@ export type ProcessRequest = {
   readonly state?: SubjectState;
   /** The open steps whose approvers may have changed. */
   readonly looksUp?: (step: Step) => boolean;
+  /** The person whose seats are confirmed as they would be for an undo. Needs `reads`. */
+  readonly undoBy?: PersonId;
   readonly isBulk?: CommandId['isBulk'];
 };
 

@@ -14,7 +14,7 @@ import type { Approval, Step } from '../core/model';
 import { chosenFor } from '../core/steps/chosen';
 import { countsEveryone } from '../core/steps/quorum';
 import { namesOnePerson } from '../core/steps/reporter';
-import { hasInsteadSeats } from '../core/steps/steps';
+import { hasInsteadSeats, MEMBER_LIST_TYPES } from '../core/steps/steps';
 import { isStuckForLackOfPeople } from '../core/steps/vacancies';
 import { hasFixedSeats, isKnownToStep } from './approver-lists';
 import type { NamedPeople } from './named-person';
@@ -195,8 +195,6 @@ export const emptyStateOf = ({ subject }: Approval): SubjectState => ({
   peopleFields: {},
   content: { parts: {} },
 });
-
-const MEMBER_LIST_TYPES: readonly Step['asks']['type'][] = ['group', 'role', 'space-permission'];
 
 /** A stored key may now belong to another space. */
 const spaceOf = ({ container, containerId }: SubjectState['subject']): string => containerId ?? container;

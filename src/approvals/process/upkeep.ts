@@ -29,6 +29,7 @@ import { hasStartObstacle, isAffectedByEdits, needsReadAtVisit } from '../core/d
 import { endUndoTime, undoEndsAt } from '../core/deadlines/undo-time';
 import type { ApprovalEvent } from '../core/event';
 import type { Approval } from '../core/model';
+import { undosTiedToMembership } from '../core/offers/undo-lock';
 import type { ApprovalPersonCommand } from '../core/person-command';
 import { needsLookup } from '../core/steps/steps';
 import type { FaultHandover } from '../notify/fault-handover';
@@ -52,6 +53,7 @@ import {
 } from './process';
 import type { CommandCall } from './read-fresh';
 import { isRenewalDue, renew } from './renewal';
+import { emptyStateOf } from './step-members';
 import { checkTurns, type TurnCheckDeps } from './turn-check';
 
 /**
@@ -65,7 +67,7 @@ type Deps = ProcessDeps &
   TurnCheckDeps &
   EditRenewalDeps & {
     approvals: Pick<Approvals, 'load' | 'queueRelay'>;
-    approverLookup: Pick<ApproverLookup, 'isNewcomer'>;
+    approverLookup: Pick<ApproverLookup, 'isNewcomer' | 'isFormerMember'>;
     answers: Pick<ClickAnswers, 'reportDelay'>;
     faultHandover: FaultHandover;
     quota: Pick<Quota, 'lowUntil'>;
@@ -349,8 +351,23 @@ export function createApprovalUpkeep(deps: Deps) {
    * Called when a person uses the panel. They may have just given Baton access or joined an approver group, or they may
    * be viewing a newer page version.
    */
-  const visit = (stored: StoredApproval, viewer: AccountId, pageVersion?: number): Promise<StoredApproval> =>
-    catchUp(stored, pageVersion, viewer);
+  const visit = async (stored: StoredApproval, viewer: AccountId, pageVersion?: number): Promise<StoredApproval> =>
+    checkUndo(await catchUp(stored, pageVersion, viewer), viewer);
+
+  /** Takes Undo from a viewer who has left the step's group or role. No event reports that. */
+  async function checkUndo(stored: StoredApproval, viewer: AccountId): Promise<StoredApproval> {
+    const { state: approval } = stored;
+    try {
+      const hasLeft = await inParallel(1, undosTiedToMembership(approval, viewer, clock.now()), ({ step, approver }) =>
+        approverLookup.isFormerMember(approval, step, emptyStateOf(approval), approver.id),
+      );
+      if (!hasLeft.includes(true)) return stored;
+      return (await processAndRelay(stored, { reads: true, undoBy: viewer })).stored;
+    } catch (error) {
+      log.warn('upkeep-failed', { record: stored.id, ...describeError(error) });
+      return stored;
+    }
+  }
 
   /**
    * Processes the approval only if it is behind the subject, or if the viewer has newly become an approver. Without a
@@ -379,6 +396,7 @@ export function createApprovalUpkeep(deps: Deps) {
     refreshApprovers,
     visit,
     catchUp,
+    checkUndo,
     extendLimitsForPause,
   };
 }

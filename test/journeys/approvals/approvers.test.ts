@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { PanelView } from '../../../src/app/contract';
 import { actionsOf, choicesOf, wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, SHOP_1_NAME, type Story, step } from '../../support/story';
 
@@ -95,23 +96,52 @@ it('never lets requesters approve their own request, and waits for an administra
   expect(await story.decide('cleo', 'approve')).toMatchObject({ ok: true, value: { requester: ben.accountId } });
 });
 
-it('takes Undo from an approver who leaves the field after their decision has closed the step', async () => {
+const ENDING_DECISIONS = ['approve', 'reject', 'request-changes'] as const;
+const UNDOABLE = { terms: { undoMinutes: 60 } };
+const allow = { requestChanges: true, abstain: false };
+
+it.each(ENDING_DECISIONS)('takes Undo from an approver who leaves the field after they %s', async (kind) => {
   const story = await openStory();
   await fillIn(story, ben);
-  const steps = [step([], { asks: { type: 'field', field: APPROVERS_FIELD } })];
-  await story.define('By field', steps, { terms: { undoMinutes: 60 } });
+  await story.define('By field', [step([], { asks: { type: 'field', field: APPROVERS_FIELD }, allow })], UNDOABLE);
   await story.start('By field');
-  accepted(await story.decide('ben', 'approve'));
+  accepted(await story.decide('ben', kind, { comment: 'See above' }));
   expect(actionsOf(story.message('ben'))).toContain('withdraw');
 
   await fillIn(story, cleo);
 
   expect(actionsOf(story.message('ben'))).not.toContain('withdraw');
-  expect(await story.approval('ben')).toMatchObject({
-    state: 'approved',
-    may: expect.not.objectContaining({ withdraw: expect.anything() }),
-  });
+  expect((await story.approval('ben')).may.withdraw).toBeUndefined();
 
   await fillIn(story, ben);
   accepted(await story.withdraw('ben'));
 });
+
+it.each([...ENDING_DECISIONS.map((kind) => [kind, 'any'] as const), ['approve', 'all'] as const])(
+  'shows no Undo in the panel after leaving the group, for %s under the quorum %s',
+  async (kind, type) => {
+    const story = await openStory();
+    const asks = { type: 'group', groups: [RELEASE_MANAGERS] };
+    const setMembers = (...people: { accountId: string }[]) =>
+      story.sandbox.jira.setMembers(
+        RELEASE_MANAGERS.id,
+        people.map(({ accountId }) => accountId),
+      );
+    const undoInPanel = async () => {
+      const { view } = accepted(await story.onItem<{ view: PanelView }>('panel/watch', 'ben'));
+      return accepted(view.approvals).approvals[0]?.may.withdraw;
+    };
+    setMembers(...(type === 'all' ? [ben, cleo] : [ben]));
+    await story.define('By group', [step([], { asks, allow, quorum: { type } })], UNDOABLE);
+    await story.start('By group');
+    accepted(await story.decide('ben', kind, { comment: 'See above' }));
+    expect(await undoInPanel()).toBeDefined();
+
+    setMembers(cleo);
+    await story.settle(10);
+
+    expect(await undoInPanel()).toBeUndefined();
+    await story.settle();
+    expect(actionsOf(story.message('ben'))).not.toContain('withdraw');
+  },
+);

@@ -28,12 +28,19 @@ export function isConcernedBy(approval: Approval, edit: Edit): boolean {
   const { status, subject, unreadable } = approval;
   // This includes an archived approval, because it still counts for the workflow rule.
   const isApproved = status === 'approved' && approval.shelved?.as !== 'deleted';
-  if (status !== 'pending' && !isApproved) return false;
+  if (status !== 'pending' && !isApproved) return mayEndUndoOfRejection(approval, edit);
 
   const isRenamed = edit.title !== undefined && edit.title !== subject.title;
   // Any event may mean that the subject is readable again. Steps that lack their conditions get them at a read.
   const needsReadAnyway = unreadable !== undefined || isSubjectGone(approval) || lacksConditions(approval);
   return isRenamed || needsReadAnyway || mayChange(edit, relevantFields(approval));
+}
+
+/** Until a rejection is final, an approver who leaves the field loses their Undo. No other edit matters to it. */
+function mayEndUndoOfRejection(approval: Approval, edit: Edit): boolean {
+  if (approval.status !== 'rejected' || approval.settled) return false;
+  const fields = approval.steps.flatMap(({ asks }) => (asks.type === 'field' ? [asks.field.id] : []));
+  return fields.length > 0 && mayChange(edit, fields);
 }
 
 const relevantFields = (approval: Approval): readonly string[] => [

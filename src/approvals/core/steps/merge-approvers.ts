@@ -51,12 +51,15 @@ export function mergeApprovers(step: Step, staffing: Staffing, at: Instant): rea
 
 /** Whether the lookup confirms that the approver may still use their seat. */
 export function keepsSeat(step: Step, approver: Approver, { people, excluded, problem }: Staffing): boolean {
-  // A person who was added by hand or by an escalation doesn't have to be named by the step.
-  if (approver.added !== undefined || isEscalatedTo(clockOf(step), approver)) return true;
+  if (!dependsOnLookup(step, approver)) return true;
   if (areApproversHidden(problem)) return false;
   // `excluded` are people whom the step would otherwise ask, such as the requester. They may still undo a decision.
   return [...people, ...excluded].some(({ id }) => id === approver.id);
 }
+
+/** A person who was added by hand or by an escalation doesn't have to be named by the step. */
+export const dependsOnLookup = (step: Step, approver: Approver): boolean =>
+  approver.added === undefined && !isEscalatedTo(clockOf(step), approver);
 
 const clockOf = (step: Step): Pick<OpenStep, 'clock'> => ({ clock: 'clock' in step ? step.clock : undefined });
 
