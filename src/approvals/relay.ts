@@ -26,7 +26,7 @@ import { mayChangeOutcomeNotice } from './notify/planning/event-rules';
 import { loadOutcomeNotices } from './notify/planning/outcome-notices';
 import { plan } from './notify/planning/plan';
 import { noticesToRedraw } from './notify/planning/questions';
-import { concernsStoredNotices, turnNoticesOf } from './notify/planning/turn-notices';
+import { concernsStoredNotices, requestNoticesToRedraw, turnNoticesOf } from './notify/planning/turn-notices';
 import { claimUncheckedNotices } from './notify/planning/unchecked-notices';
 import { excludedRecipientsIn } from './notify/planning/unsent';
 import { notePagesInUse } from './notify/subject/page-properties';
@@ -119,7 +119,10 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     currentSnapshot: Snapshot,
   ): Promise<number> {
     const storedNotices = await loadNotices(approval, outbox);
-    const outOfDate = noticesToRedraw(approval, outbox, storedNotices);
+    const outOfDate = [
+      ...noticesToRedraw(approval, outbox, storedNotices),
+      ...requestNoticesToRedraw(approval, outbox, storedNotices),
+    ];
     if (outOfDate.length > 0) await redrawRows(services, outOfDate, currentSnapshot.sequence);
     const basePlan = plan(approval, outbox, storedNotices);
     // Three notices would repeat across approvals, so only the first approval to claim one sends it: a step's condition

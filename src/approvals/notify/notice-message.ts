@@ -1,6 +1,7 @@
-import type { Instant } from '../../base/shared/brand';
+import { type Instant, isExternal } from '../../base/shared/brand';
 import { ownTopicOf } from '../../messaging/core/model';
 import type { Phrase } from '../../messaging/templates/phrase';
+import { may } from '../core/authority';
 import { REMINDER_INTERVAL_MS, type Step } from '../core/model';
 import { type ActionOffer, reminderOffer, requestAgainOffer } from '../core/offers/offers';
 import { actingRequester } from '../core/steps/stand-in';
@@ -14,6 +15,7 @@ import { endCheckOf, type NoticeType, theRequester } from './notice-type';
 import { noticeTypeOf, OUTCOME_NOTICE } from './notices';
 import type { OfferedActions } from './slack/buttons';
 import { adviceOnOptions } from './words/advice';
+import { obstacleText } from './words/renewal';
 
 /** Builds a notice's message for its reader: its type's content with their advice and buttons, or how it has ended. */
 
@@ -28,7 +30,7 @@ export function noticeMessage(source: MessageSource, step: Step): ApprovalMessag
   if (undone !== undefined) return { ...undone, about };
   if (row.isResolved) return { ...(endedEditNotice(source) ?? resolved(source)), about };
 
-  const content = withAdvice(source, type.content(source, step));
+  const content = withAdvice(source, withObstacleAfterRejection(source, type.content(source, step)));
   const offers = { remind: reminderIn(type, source, step), restart: restartAfterRejection(source), ...content.offers };
   const message = { ...content, offers, about };
   return isForRequester(type, source) ? withStandInNote(approval, message) : message;
@@ -96,12 +98,22 @@ export function reminderReturnsAt(source: MessageSource): Instant | undefined {
   return at > step.staffedAt && !hasOwnButtons && reminderIn(type, source, step, at) ? at : undefined;
 }
 
-/** A rejected edit has a notice of its own with this button. */
-function restartAfterRejection({ approval, row }: MessageSource): OfferedActions['restart'] {
-  const isRejection = ownTopicOf(row) === 'outcome' && approval.status === 'rejected';
-  if (!isRejection || approval.afterEdit !== undefined || row.hidden) return undefined;
-  const offer = requestAgainOffer(approval, row.recipient);
+/** A rejected edit has a notice of its own about the next request. */
+const isAboutRejection = ({ approval, row }: MessageSource): boolean =>
+  ownTopicOf(row) === 'outcome' && approval.status === 'rejected' && approval.afterEdit === undefined && !row.hidden;
+
+function restartAfterRejection(source: MessageSource): OfferedActions['restart'] {
+  const offer = isAboutRejection(source) ? requestAgainOffer(source.approval, source.row.recipient) : undefined;
   return offer && { ...offer, endsEarlier: false };
+}
+
+/** Tells a reader who would have had Request again what to do instead. */
+function withObstacleAfterRejection(source: MessageSource, message: ApprovalMessage): ApprovalMessage {
+  const { approval, row } = source;
+  const id = row.recipient;
+  if (!isAboutRejection(source) || id === undefined || isExternal(id)) return message;
+  const obstacle = may(approval, { id }, 'restart') ? obstacleText(approval) : undefined;
+  return obstacle === undefined ? message : { ...message, advice: [...(message.advice ?? []), [obstacle]] };
 }
 
 /** A fault that holds up no step, such as a refused write, stands until it is repaired. */

@@ -53,7 +53,7 @@ export type PanelDeps = RequestDeps &
     delegations: Pick<Delegations, 'loadRules' | 'save' | 'remove'>;
     delegationsChanged: DelegationChange;
     checkVersions: VisitCheck;
-    upkeep: Pick<ApprovalUpkeep, 'handle' | 'visit'>;
+    upkeep: Pick<ApprovalUpkeep, 'handle' | 'visit' | 'recheckStart'>;
     notifications: Pick<NotificationStore, 'loadRequests' | 'loadAll'>;
     retryAction: (approval: Approval, retry: { by: AccountId; index: number }) => Promise<RetryOutcome>;
     audit: Pick<Audit, 'read'>;

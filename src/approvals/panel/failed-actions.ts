@@ -9,7 +9,7 @@ import { isObstacle } from '../../site/subjects/core/writes/obstacles';
 import { effectsOf } from '../core/approval';
 import { mayRetry } from '../core/authority';
 import type { Approval } from '../core/model';
-import { hasActionEnded } from '../core/verdict/action-end';
+import { retryOffer } from '../core/offers/offers';
 import { actionIndex, actionKey } from '../notify/keys';
 import { actionText } from '../notify/words/status';
 import type { ApprovalView } from '../views/contract';
@@ -22,7 +22,7 @@ export async function loadFailedActions(
   at: Instant,
 ): Promise<ApprovalView['failedActions']> {
   const effects = effectsOf(approval);
-  const wanted = [...effects.keys()].filter((index) => !hasActionEnded(approval, index, at));
+  const wanted = [...effects.keys()].filter((index) => retryOffer(approval, index, at));
   if (wanted.length === 0) return undefined;
   const keys = wanted.map((index) => notificationKey(approval.id, actionKey(index)));
   const failed = (await notifications.loadAll(keys)).filter(

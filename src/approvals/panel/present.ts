@@ -1,12 +1,16 @@
 import { createAudit } from '../../base/ledger/audit';
 import { type Answer, answered, refused } from '../../base/shared/answer';
-import type { AccountId } from '../../base/shared/brand';
+import type { AccountId, Instant } from '../../base/shared/brand';
 import { TransientError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import { REASONS } from '../../features/history/reasons';
 import type { Viewer } from '../../site/subjects/viewer';
+import { may as hasPower } from '../core/authority';
+import type { Approval } from '../core/model';
 import { readersOf } from '../core/steps/steps';
 import { withRowLabels } from '../core/table/labels';
+import { asksForRequest, isSettingObstacle } from '../core/turns/start-obstacles';
+import { applyPresentSetting } from '../definition/setting-obstacles';
 import type { ApprovalServices } from '../services';
 import { readComments } from '../store/entries';
 import type { StoredApproval } from '../store/store';
@@ -27,7 +31,9 @@ function createPresentation({
   notifications,
   audit,
   words,
-}: Pick<PanelDeps, 'clock' | 'roles' | 'notifications' | 'audit' | 'words'>) {
+  definitions,
+  directSettings,
+}: Pick<PanelDeps, 'clock' | 'roles' | 'notifications' | 'audit' | 'words' | 'definitions' | 'directSettings'>) {
   const present = (stored: readonly StoredApproval[], viewer: AccountId) =>
     buildViews(stored, viewer, { checksRights: true });
 
@@ -42,18 +48,16 @@ function createPresentation({
   ): Promise<readonly ApprovalView[]> {
     const at = clock.now();
     return inParallel(MAX_CONCURRENT, stored, async (record) => {
-      const { plain: actionsWithoutRole, dependsOnRole } = allowedActionsWithoutRole(record.state, viewer, at);
-      const [noticeOf, comments, role, failedActions] = await Promise.all([
+      const [{ approval, may, role, isUnchecked }, noticeOf, comments, failedActions] = await Promise.all([
+        loadActions(record.state, viewer, { checksRights, at }),
         notifications.loadRequests(
           record.state.id,
           record.state.steps.map((step) => ({ readers: readersOf(step) })),
         ),
         readComments(record, audit.read),
-        checksRights && dependsOnRole ? roles.fetchViewerRole(record.state, record.state.subject) : undefined,
         loadFailedActions(notifications, record.state, viewer, at),
       ]);
-      const may = role === undefined ? actionsWithoutRole : allowedActionsOf(record.state, { id: viewer, role }, at);
-      const view = toApprovalView(withRowLabels(record.state), {
+      const view = toApprovalView(withRowLabels(approval), {
         at,
         may,
         viewer,
@@ -63,8 +67,25 @@ function createPresentation({
         noticeOf,
         commentOf: (sequence) => comments.get(sequence),
       });
-      return checksRights || !dependsOnRole ? view : { ...view, isUnchecked: true };
+      return isUnchecked ? { ...view, isUnchecked } : view;
     });
+  }
+
+  /** What the viewer may do now. `approval` has today's setting of its definition, if that can matter to them. */
+  async function loadActions(
+    recorded: Approval,
+    viewer: AccountId,
+    { checksRights, at }: { checksRights: boolean; at: Instant },
+  ) {
+    const loadPresent = () => applyPresentSetting({ definitions, directSettings }, recorded);
+    const withSetting = mentionsRestart(recorded, viewer) ? await loadPresent() : undefined;
+    const current = withSetting ?? recorded;
+    const { plain, dependsOnRole } = allowedActionsWithoutRole(current, viewer, at);
+    const role = checksRights && dependsOnRole ? await roles.fetchViewerRole(current, current.subject) : undefined;
+    if (role === undefined) return { approval: current, may: plain, isUnchecked: dependsOnRole && !checksRights };
+    // An admin has Restart too.
+    const approval = withSetting ?? (await loadPresent());
+    return { approval, may: allowedActionsOf(approval, { id: viewer, role }, at), role, isUnchecked: false };
   }
 
   /**
@@ -85,6 +106,12 @@ function createPresentation({
 
   return { present, presentUnchecked, showOne };
 }
+
+/** Whether the view of a person without an admin's role offers a new request, or gives advice about one. */
+const mentionsRestart = (approval: Approval, viewer: AccountId): boolean =>
+  hasPower(approval, { id: viewer }, 'restart') ||
+  asksForRequest(approval) ||
+  isSettingObstacle(approval.startObstacle);
 
 export const openPresentation = (services: ApprovalServices) =>
   createPresentation({ ...services, audit: createAudit(services), words: REASONS });

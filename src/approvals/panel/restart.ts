@@ -33,7 +33,7 @@ export type RestartDeps = RequestDeps &
   EditorPreviewDeps & {
     approvals: Pick<Approvals, 'addImpliedWatch' | 'findStartRefusal'>;
     roles: Pick<Roles, 'fetchRole'>;
-    upkeep: Pick<ApprovalUpkeep, 'handle'>;
+    upkeep: Pick<ApprovalUpkeep, 'handle' | 'recheckStart'>;
   };
 
 /** `message` is ready to show. */
@@ -89,12 +89,19 @@ export async function restart(
 
   const failedRequest = await loadFailedRequest(deps, approval);
   const checked = await checkRestart(deps, withPeopleOf(failedRequest, approval), state, nextRequester);
-  if (!checked.ok) return err({ code: 'cannot-restart', message: checked.error });
+  // After a refusal, the button gives way to advice on every surface.
+  if (!checked.ok) {
+    await deps.upkeep.recheckStart(stored, state);
+    return err({ code: 'cannot-restart', message: checked.error });
+  }
   const { definition, carried } = checked.value;
 
   // Check this first, so that the running approval isn't canceled if the new one would be refused.
   const coRequesters = await checkStart(deps, definition, { ...carried, state, requester, requestId }, by);
-  if (!coRequesters.ok) return refuse(coRequesters.error);
+  if (!coRequesters.ok) {
+    await deps.upkeep.recheckStart(stored, state);
+    return refuse(coRequesters.error);
+  }
   const closed = approval.status === 'pending' ? await deps.upkeep.handle(stored, cancellation, cause) : ok(stored);
   if (!closed.ok) return refuse(closed.error.code);
   // Cancelling applies any waiting clicks first, and one of them may be an objection.

@@ -6,6 +6,7 @@ import { call, requestId } from '../../features/call';
 import type { ShownSubject, SubjectState } from '../../site/subjects/core/model';
 import type { Viewer } from '../../site/subjects/viewer';
 import { isShownToPeople } from '../core/approval';
+import { requestAgainOffer } from '../core/offers/offers';
 import { newestFirst } from '../core/verdict/order';
 import { checkRequest, type RequestRefusal, requestApproval } from '../process/request';
 import { readHistory } from '../store/entries';
@@ -41,7 +42,20 @@ export function createSubjectCalls(deps: PanelContext) {
   ): Promise<readonly StoredApproval[]> {
     const loaded = await deps.loadApprovals(subject);
     const checked = await deps.checkVersions(loaded, { version, versionAt });
-    return inParallel(1, checked, (record) => deps.upkeep.visit(record, accountId, version));
+    return inParallel(1, checked, async (record) => {
+      const visited = await deps.upkeep.visit(record, accountId, version);
+      const isUnchecked = visited === record && requestAgainOffer(record.state, accountId) !== undefined;
+      return isUnchecked ? (await deps.upkeep.recheckStart(record)).stored : visited;
+    });
+  }
+
+  /** The menu is drawn from this view, so Restart is tried before it is offered. */
+  async function showWithCheckedRestart(loaded: StoredApproval, viewer: Viewer): Promise<Answer<ApprovalView>> {
+    const shown = await deps.showOne(loaded, viewer);
+    if (!shown.ok || !shown.value.may.restart) return shown;
+    const { stored, obstacle: startObstacle } = await deps.upkeep.recheckStart(loaded);
+    if (startObstacle === undefined) return shown;
+    return deps.showOne({ ...stored, state: { ...stored.state, startObstacle } }, viewer);
   }
 
   async function readSubject(viewer: Viewer): Promise<Result<SubjectState, RefusedAnswer>> {
@@ -109,7 +123,7 @@ export function createSubjectCalls(deps: PanelContext) {
       async run({ approvalId }, viewer): Promise<Answer<{ approval: ApprovalView; text: string }>> {
         const visible = await access.loadApproval(viewer, approvalId);
         if (!visible.ok) return visible.error;
-        const shown = await deps.showOne(visible.value.stored, viewer);
+        const shown = await showWithCheckedRestart(visible.value.stored, viewer);
         return shown.ok ? answered({ approval: shown.value, text: truncateText(visible.value.state.text) }) : shown;
       },
     }),

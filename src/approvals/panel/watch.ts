@@ -8,6 +8,7 @@ import type { FirstViews, PanelOptions, ViewSnapshot } from '../../features/firs
 import { type LocatedSubject, loadOpenedFacts, type OpenedSubject } from '../../site/subjects/reading/opened-subject';
 import { isShownToPeople } from '../core/approval';
 import { needsReadAtVisit } from '../core/deadlines/due';
+import { requestAgainOffer } from '../core/offers/offers';
 import { newestFirst } from '../core/verdict/order';
 import type { Definitions } from '../definition/definitions';
 import { DIRECT_SETTINGS, type DirectSettingsStore } from '../definition/direct-settings';
@@ -35,7 +36,7 @@ type Deps = HiddenSubjectDeps &
     queries: Pick<ApprovalQueries, 'loadMany'>;
     definitions: Pick<Definitions, 'listOfferedIds' | 'findListed'>;
     directSettings: Pick<DirectSettingsStore, 'isStoredAsOn'>;
-    upkeep: Pick<ApprovalUpkeep, 'catchUp' | 'checkUndo'>;
+    upkeep: Pick<ApprovalUpkeep, 'catchUp' | 'checkUndo' | 'recheckStart'>;
     approvals: Pick<Approvals, 'queueRead'>;
     correctMarks: (visit: Visit) => Promise<void>;
   };
@@ -99,7 +100,10 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
     return { entry, stored, content, expiresAt: viewExpiryOf(states, deps.clock.now()) };
   }
 
-  /** Updates the records that are behind, for example because the viewer has opened a newer version of the page. */
+  /**
+   * Updates the records that are behind, for example because the viewer has opened a newer version of the page. No event
+   * says that a request would now be refused, so that is checked for a viewer who is about to see Request again.
+   */
   async function catchUp(
     loaded: readonly StoredApproval[],
     { pageVersion, versionAt }: OpenedSubject,
@@ -107,10 +111,12 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
   ): Promise<readonly StoredApproval[]> {
     const checked = await deps.checkVersions(loaded, { version: pageVersion, versionAt });
     return inParallel(1, checked, async (record) => {
-      if (!needsReadAtVisit(record.state, pageVersion)) return checkUndo(record, viewer);
+      const isBehind = needsReadAtVisit(record.state, pageVersion);
+      if (!isBehind && requestAgainOffer(record.state, viewer) === undefined) return checkUndo(record, viewer);
       // Processing must not decide on the reads that the view has cached.
       deps.reads.endView();
-      return checkUndo(await upkeep.catchUp(record, pageVersion), viewer);
+      const current = isBehind ? await upkeep.catchUp(record, pageVersion) : (await upkeep.recheckStart(record)).stored;
+      return checkUndo(current, viewer);
     });
   }
 

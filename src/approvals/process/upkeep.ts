@@ -28,10 +28,11 @@ import { isOnlyRoutineDue, MAX_REQUESTER_REMINDERS, nextRequesterCheckAt } from 
 import { hasStartObstacle, isAffectedByEdits, needsReadAtVisit } from '../core/deadlines/due';
 import { endUndoTime, undoEndsAt } from '../core/deadlines/undo-time';
 import type { ApprovalEvent } from '../core/event';
-import type { Approval } from '../core/model';
+import type { Approval, StartObstacle } from '../core/model';
 import { undosTiedToMembership } from '../core/offers/undo-lock';
 import type { ApprovalPersonCommand } from '../core/person-command';
 import { needsLookup } from '../core/steps/steps';
+import { asksForRequest } from '../core/turns/start-obstacles';
 import type { FaultHandover } from '../notify/fault-handover';
 import type { ClickAnswers } from '../notify/slack/click-answers';
 import type { Approvals } from '../store/approvals';
@@ -41,6 +42,7 @@ import type { ApproverLookup } from './approver-lookup';
 import { addWorkday, firstWorkingMoment } from './deadline-times';
 import { type EditRenewalDeps, renewAfterEdit, updateListing } from './editors/edit-renewal';
 import { readDefinitionState } from './editors/page-editors';
+import { tryNextStart } from './editors/start-obstacle';
 import { isRuleRequestDue, requestAfterRule } from './outcome/rule-request';
 import {
   createProcess,
@@ -66,7 +68,7 @@ type Deps = ProcessDeps &
   KeptTaskPorts &
   TurnCheckDeps &
   EditRenewalDeps & {
-    approvals: Pick<Approvals, 'load' | 'queueRelay'>;
+    approvals: Pick<Approvals, 'load' | 'queueRelay' | 'noteStartObstacle'>;
     approverLookup: Pick<ApproverLookup, 'isNewcomer' | 'isFormerMember'>;
     answers: Pick<ClickAnswers, 'reportDelay'>;
     faultHandover: FaultHandover;
@@ -76,6 +78,8 @@ type Deps = ProcessDeps &
 
 /** `approval` is the approval's state when the call was refused. */
 export type RefusedCall = { readonly code: ApprovalRefusal; readonly approval: Approval };
+
+type CheckedStart = { readonly stored: StoredApproval; readonly obstacle: StartObstacle | undefined };
 
 const MAX_CONCURRENT = 4;
 /**
@@ -386,8 +390,27 @@ export function createApprovalUpkeep(deps: Deps) {
     }
   }
 
+  /**
+   * Tries the start that would replace the approval. If its messages ask for that request, they follow the result.
+   * Without an answer from the product, what the record says stands.
+   */
+  async function recheckStart(stored: StoredApproval, known?: SubjectState): Promise<CheckedStart> {
+    const { state: approval } = stored;
+    try {
+      const state = known ?? (await deps.subjects.read(approval.subject));
+      if (state === undefined) return { stored, obstacle: approval.startObstacle };
+      const obstacle = await tryNextStart(deps, approval, state);
+      const isInMessages = asksForRequest(approval) && !approval.isDormant;
+      return { stored: isInMessages ? await approvals.noteStartObstacle(stored, obstacle) : stored, obstacle };
+    } catch (error) {
+      log.warn('upkeep-failed', { record: stored.id, ...describeError(error) });
+      return { stored, obstacle: approval.startObstacle };
+    }
+  }
+
   return {
     handle,
+    recheckStart,
     run,
     processWaiting,
     refresh,

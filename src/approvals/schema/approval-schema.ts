@@ -128,7 +128,10 @@ const turnObstacles = {
   isDormant: optionalTrue,
   /** When the approval last stopped being dormant. */
   resumedAt: optionalInstant,
-  /** Why a new request in place of this one would be refused. Each read of the subject sets or clears it. */
+  /**
+   * Why a new request in place of this one would be refused. It is set or cleared by each read of the subject, by
+   * archiving or restoring the definition, by the switch of direct requests, and by `recheckStart`.
+   */
   startObstacle: optionalLazy(() =>
     z.enum([
       'definition-archived',

@@ -2,10 +2,13 @@ import type * as z from 'zod/mini';
 import { runChainStep } from '../../base/ledger/background/chain';
 import { queueKeptTask } from '../../base/ledger/background/kept-tasks';
 import { isTimeUp } from '../../base/ledger/time-left';
+import { isDirect } from '../core/direct';
 import type { Approval } from '../core/model';
 import { hasReasonForTurn } from '../core/turns/commands';
-import { isStuckUntilRestart } from '../core/turns/vouching';
+import { asksForRequest, isSettingObstacle, type SettingObstacle } from '../core/turns/start-obstacles';
+import { turnsOf } from '../core/turns/turns';
 import { type IndexedStage, positionOf, positionsBetween } from '../core/verdict/listing';
+import { loadSettingObstacle } from '../definition/setting-obstacles';
 import type { ApprovalServices } from '../services';
 import { archivedTask, readTask } from '../store/tasks';
 import { syncShownState } from './archived-state';
@@ -14,15 +17,15 @@ import { syncShownState } from './archived-state';
  * When an approved subject is edited, or Baton can't read it any more, it becomes someone's turn to act, such as to
  * request approval again. No one can request an archived definition, so archiving makes such approvals dormant: they
  * are no one's turn. Restoring the definition has them checked again. Both can also change the state that a subject shows.
+ *
+ * Other approvals record the obstacle, so that their messages give advice instead of Request again. Turning direct
+ * requests off and on does the same for those.
  */
 
 type Progress = z.output<typeof archivedTask.schema>;
 type Position = Pick<Progress, 'stage' | 'from'>;
 
-/**
- * The stages of the index that can hold an approval with a verdict, or an open one that needs a restart. Queued tasks
- * refer to a stage by its position.
- */
+/** A queued task names its stage by position, so add new ones at the end. Open ones precede their outcomes. */
 const STAGES: readonly IndexedStage[] = [
   'outdated',
   'replaced',
@@ -32,6 +35,8 @@ const STAGES: readonly IndexedStage[] = [
   'pending-outdated-overdue',
   'stuck',
   'stuck-overdue',
+  'waiting',
+  'overdue',
   'rejected',
   'expired',
   'cancelled',
@@ -46,7 +51,7 @@ const PAUSE_SECONDS = 10;
 /** After this many of the definition's approvals in one stage, the next stage gets a task of its own. */
 const MAX_WITHOUT_PAUSE = 10;
 
-/** Runs one task of the chain that begins when a definition is archived or restored. */
+/** Runs one task of the chain that begins when a definition is archived or restored, or direct requests are switched. */
 export function syncArchiving(services: ApprovalServices, progress: Progress): Promise<void> {
   const { definition, changedAt = 0, queuedAt } = progress;
   const step = { kind: 'archived', id: `${definition}:${changedAt}`, queuedAt, isStored: true };
@@ -59,11 +64,11 @@ export function syncArchiving(services: ApprovalServices, progress: Progress): P
 
 /** Handles one page of approvals, and goes on to the next stage if that was the last. Returns where to continue. */
 async function syncBatch(services: ApprovalServices, progress: Progress): Promise<Position | undefined> {
-  const { clock, definitions, listed } = services;
+  const { clock, listed } = services;
   const { definition, stage, from } = progress;
   const stageName = STAGES[stage];
   if (stageName === undefined) return undefined;
-  const isArchived = (await definitions.load(definition)) === undefined;
+  const obstacle = await loadSettingObstacle(services, definition);
   const wholeRange = positionsBetween();
   const page = await listed.listByStage(stageName, undefined, {
     range: { ...wholeRange, from: from ?? wholeRange.from },
@@ -71,8 +76,8 @@ async function syncBatch(services: ApprovalServices, progress: Progress): Promis
   });
   const ofDefinition = page.approvals.filter((approval) => approval.definition.id === definition);
   for (const approval of ofDefinition) {
-    await syncShownState(services, approval);
-    if (needsSync(approval, isArchived)) await syncTurns(services, approval, isArchived);
+    if (!isDirect(approval.definition)) await syncShownState(services, approval);
+    if (changeFor(approval, obstacle) !== undefined) await syncTurns(services, approval, obstacle);
     if (isTimeUp(clock)) return { stage, from: positionAfter(approval) };
   }
 
@@ -85,23 +90,46 @@ async function syncBatch(services: ApprovalServices, progress: Progress): Promis
 /** `~` sorts after every character of a position. */
 const positionAfter = (approval: Approval): string => `${positionOf(approval)}~`;
 
-async function syncTurns(services: ApprovalServices, { id }: Approval, isDefinitionArchived: boolean): Promise<void> {
+async function syncTurns(services: ApprovalServices, { id }: Approval, obstacle?: SettingObstacle): Promise<void> {
   const { approvals } = services;
   const stored = await approvals.load(id);
   if (stored === undefined) return;
-  // A restored definition's approval stays dormant if its page is archived, which only a read of the page shows.
-  // A read also finds out whether an open approval can restart.
-  if (!isDefinitionArchived || stored.state.status === 'pending')
-    return queueKeptTask(services, readTask.of({ type: 'read-subject', approvals: [id] }));
-  await approvals.note(stored, { type: 'make-dormant' });
-  await approvals.queueRelay(id);
+  switch (changeFor(stored.state, obstacle)) {
+    case 'read':
+      return queueKeptTask(services, readTask.of({ type: 'read-subject', approvals: [id] }));
+    case 'make-dormant': {
+      const dormant = await approvals.note(stored, { type: 'make-dormant' });
+      // A lapse stays someone's turn.
+      if (changeFor(dormant.state, obstacle) === 'note') await approvals.noteStartObstacle(dormant, obstacle);
+      return approvals.queueRelay(id);
+    }
+    case 'note':
+      await approvals.noteStartObstacle(stored, obstacle);
+      return;
+    case undefined:
+      return;
+  }
 }
 
-function needsSync(approval: Approval, isDefinitionArchived: boolean): boolean {
-  if (approval.status === 'pending') return approval.outdatedAt !== undefined || isStuckUntilRestart(approval);
-  // The turns of a later request that failed end with those of the approved one.
-  if (approval.status !== 'approved' || approval.shelved !== undefined) return false;
-  return isDefinitionArchived
-    ? hasReasonForTurn(approval)
-    : approval.isDormant === true && !approval.listing?.isRetired;
+type Change = 'read' | 'make-dormant' | 'note';
+
+function changeFor(approval: Approval, obstacle: SettingObstacle | undefined): Change | undefined {
+  if (obstacle === undefined) return changeWithoutObstacle(approval);
+  const { status, isDormant, startObstacle } = approval;
+  if (obstacle === 'definition-archived' && approval.status === 'approved') {
+    if (!isDormant && approval.shelved === undefined && hasReasonForTurn(approval)) return 'make-dormant';
+    if (approval.validity !== 'lapsed') return undefined;
+  }
+  // An open approval may yet be rejected, and the click that rejects it reads no definition.
+  const mayOfferRequest = status === 'pending' || asksForRequest(approval);
+  return mayOfferRequest && startObstacle === undefined ? 'note' : undefined;
+}
+
+function changeWithoutObstacle(approval: Approval): Change | undefined {
+  // An approval stays dormant if its page is archived, which only a read of the page shows.
+  const mayResume = approval.status === 'approved' && approval.shelved === undefined && !approval.listing?.isRetired;
+  if (approval.isDormant && mayResume) return 'read';
+  if (!isSettingObstacle(approval.startObstacle)) return undefined;
+  // Before anyone is asked for a new request, a read finds out whether something else prevents it.
+  return asksForRequest(approval) && turnsOf(approval).length > 0 ? 'read' : 'note';
 }

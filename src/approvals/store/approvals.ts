@@ -16,7 +16,7 @@ import type { NewApproval, StartRefusal } from '../core/commands/start';
 import type { OpenedLink } from '../core/deadlines/opened-links';
 import type { DecisionAttempt } from '../core/deadlines/silence';
 import type { Definition } from '../core/definition';
-import type { Approval, CommandCaller } from '../core/model';
+import type { Approval, CommandCaller, StartObstacle } from '../core/model';
 import type { ApprovalClick } from '../core/person-command';
 import type { CarriedOver } from '../core/steps/chosen';
 import { refusalEvent, submit } from '../core/submit';
@@ -207,6 +207,25 @@ export function createApprovals(deps: Deps) {
     await records.change(stored.id, cause, noteIfNew, { current: stored });
   }
 
+  /** Records why a new request would be refused, or that it no longer would, and has the messages updated. */
+  async function noteStartObstacle(
+    stored: StoredApproval,
+    obstacle: StartObstacle | undefined,
+  ): Promise<StoredApproval> {
+    const { changeStartObstacle } = await import('../core/turns/sync-turns');
+    const noted = await records.retryUntilSaved(stored, async (current) => {
+      if (current.state.startObstacle === obstacle) return current;
+      const cause = { correlation: correlationAfter(current, deps.correlation) };
+      return records.save(
+        current,
+        [{ ...changeStartObstacle(current.state, obstacle, clock.now()), cause }],
+        clock.now(),
+      );
+    });
+    if (noted !== stored && noted.outbox.length > 0) await queueRelay(stored.state.id);
+    return noted;
+  }
+
   /** Records that an external approver has opened their link, if a deadline may take their silence for consent. */
   async function noteOpened(stored: StoredApproval, link: OpenedLink): Promise<StoredApproval> {
     const { noteOpenedLink } = await import('../core/deadlines/opened-links');
@@ -249,6 +268,7 @@ export function createApprovals(deps: Deps) {
     note,
     noteRefused,
     noteOpened,
+    noteStartObstacle,
     queueRelay,
     records,
     load: records.load,

@@ -70,8 +70,8 @@ export const searchTask = defineTask(
 export const existingTask = defineTask(z.object({ type: z.literal('existing-pages'), spaceId: z.string() }));
 
 /**
- * Ends people's turns in the approvals of an archived definition, or brings them back once it is restored. It continues
- * in the list with the index `stage`, at the position `from`.
+ * Updates the approvals of a definition that was archived or restored, or the direct requests once they are turned off or
+ * on. It continues in the list with the index `stage`, at the position `from`.
  */
 export const archivedTask = defineTask(
   z.object({

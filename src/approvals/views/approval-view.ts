@@ -98,7 +98,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     outdated: approval.outdatedAt !== undefined,
     hasChanged: hasChangedSinceDecision(approval) || undefined,
     setAside: approval.listing?.setAside,
-    ...toTurnsView(approval, viewer),
+    ...toTurnsView(approval, viewer, context.role),
     ...restartView(approval, viewer),
     overdueSince: overdueSince(approval),
     missing: missingNote(approval),

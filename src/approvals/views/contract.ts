@@ -272,7 +272,7 @@ export type ApprovalView = {
   hasOpenRenewal?: true;
   /** Set on a closed direct request if the subject's state comes from a definition. */
   isBesideDefinition?: true;
-  /** A sentence that says why Baton didn't ask the approvers about an edit. */
+  /** Says why Baton didn't ask the approvers about an edit, or what prevents a new request. */
   notRenewed?: string;
   /** Set while Baton can't read the subject. Says how to give it access. */
   unreadable?: string;

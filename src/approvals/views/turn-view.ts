@@ -1,14 +1,15 @@
-import type { PersonId } from '../../base/shared/brand';
+import type { AccountId, PersonId } from '../../base/shared/brand';
 import { sectionsAsReadBy } from '../../site/subjects/core/comparison/change-section';
+import { may } from '../core/authority';
 import { lastApprovedVersionOf, versionUrl } from '../core/content/page-versions';
 import { isDirect } from '../core/direct';
-import type { Approval } from '../core/model';
+import type { AdminRole, Approval } from '../core/model';
 import { awaitsEditRenewal, editRenewalAt } from '../core/turns/edit-renewal';
 import { awaitsRequest } from '../core/turns/edit-state';
 import { turnsOf } from '../core/turns/turns';
 import { waitStateOf } from '../core/turns/wait-state';
 import { UNCHECKED, UNREADABLE } from '../core/words';
-import { notRenewedText, obstacleText } from '../notify/words/renewal';
+import { noRestartText, notRenewedText, obstacleText } from '../notify/words/renewal';
 import { latestChangesOf, latestSectionsOf, sectionsFor } from '../notify/words/sections';
 import { namedCauseOf } from '../notify/words/wait-state';
 import { toSectionView } from './card-view';
@@ -29,7 +30,7 @@ type TurnsView = Pick<
 >;
 
 /** Where the approval stands: whose turn it is, and because of which changes. */
-export function toTurnsView(approval: Approval, viewer?: PersonId): TurnsView {
+export function toTurnsView(approval: Approval, viewer?: AccountId, role?: AdminRole): TurnsView {
   const { status, subject, unreadable } = approval;
   const version = status === 'approved' ? undefined : lastApprovedVersionOf(approval);
   const isVote = approval.baselines?.find(({ approved }) => approved !== undefined)?.approved?.isVote;
@@ -41,12 +42,19 @@ export function toTurnsView(approval: Approval, viewer?: PersonId): TurnsView {
     renewsAt: awaitsEditRenewal(approval) ? editRenewalAt(approval) : undefined,
     ...renewalViewOf(approval),
     isBesideDefinition: isDirect(approval.definition) ? approval.listing?.isBesideDefinition : undefined,
-    notRenewed: obstacleText(approval) ?? (awaitsRequest(approval) ? notRenewedText(approval) : undefined),
+    notRenewed: whyNoNewRequest(approval, viewer, role),
     unreadable:
       unreadable && (status === 'pending' || status === 'approved') ? unreadableAdvice[subject.kind] : undefined,
     sections: sections.length === 0 ? undefined : sections,
     lastApprovedVersion: version === undefined ? undefined : { version, url: versionUrl(subject, version), isVote },
   };
+}
+
+function whyNoNewRequest(approval: Approval, viewer?: AccountId, role?: AdminRole): string | undefined {
+  const obstacle = obstacleText(approval);
+  if (obstacle !== undefined) return obstacle;
+  if (awaitsRequest(approval)) return notRenewedText(approval);
+  return viewer !== undefined && may(approval, { id: viewer, role }, 'restart') ? noRestartText(approval) : undefined;
 }
 
 const renewalViewOf = ({ listing }: Approval): Pick<TurnsView, 'isRenewal' | 'hasOpenRenewal'> => ({

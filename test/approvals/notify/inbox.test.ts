@@ -8,12 +8,14 @@ import { DEFAULT_BEHAVIOR } from '../../../src/messaging/workspaces/model';
 import { ADA, ALL, BEN, CLEO, decision, HOUR_MS, notification, OLGA, RITA, step, vote } from '../../support/builders';
 import { staffing, stepClock, voteFor } from '../../support/commands';
 import { fakeClock, START } from '../../support/fake-ports';
+import { ALL_REQUESTABLE } from '../../support/requestable';
 import { approvalAfter, approvalOf, type Dated, storedOf } from '../../support/running-approvals';
 
 type World = { readonly approval: Approval; readonly rows?: readonly Partial<Notification>[] };
 
 const given = (account: AccountId, { approval, rows = [{}] }: World) =>
   createInbox({
+    ...ALL_REQUESTABLE,
     clock: fakeClock(START + HOUR_MS),
     notifications: {
       loadOpenRequests: async () =>

@@ -32,6 +32,7 @@ import {
   voteClosing,
 } from '../../support/commands';
 import { fakeClock } from '../../support/fake-ports';
+import { ALL_REQUESTABLE } from '../../support/requestable';
 import { storedOf } from '../../support/running-approvals';
 import { actionsOf } from '../../support/slack-reading';
 
@@ -138,6 +139,7 @@ const NO_OUTSIDERS = { fetchAccess: () => Promise.reject(new Error('the walk che
 async function homeOf({ approval, at }: Moment, by: AccountId): Promise<readonly Offered[]> {
   const rows = [...requestsIn(approval), ...noticesIn(approval)].filter(({ recipient }) => recipient === by);
   const inbox = await createInbox({
+    ...ALL_REQUESTABLE,
     clock: fakeClock(at),
     notifications: { loadOpenRequests: async () => rows },
     queries: {

@@ -117,6 +117,7 @@ export function given(scenario: Scenario = {}) {
     checkVersions: async (stored) => stored,
     upkeep: {
       visit: async (stored) => stored,
+      recheckStart: async (stored) => ({ stored, obstacle: stored.state.startObstacle }),
       async handle(stored, what, { id, correlation }) {
         handled.push({ id: stored.state.id, what, command: { id, correlation } });
         return scenario.refusal === undefined ? ok(stored) : err({ code: scenario.refusal, approval: stored.state });
@@ -125,6 +126,8 @@ export function given(scenario: Scenario = {}) {
     audit: { read: async () => new Map() },
     definitions: {
       listAutomaticEntries: async () => [],
+      find: async (id) =>
+        definitions.filter((each) => each.id === id).map((definition) => ({ definition, state: 'active' }))[0],
       load: async (id) => definitions.find((each) => each.id === id),
       list: async () => definitions,
       listOffered: async () => ({ definitions, allowsDirect: false }),

@@ -25,6 +25,7 @@ import { badgeOf, causeOf } from '../../../static/app/src/space/row-text';
 import { inMail, inSlack } from '../../support/approval-messages';
 import { ADA, BEN, CLEO, DAY_MS, notification, OLGA, RITA } from '../../support/builders';
 import { fakeClock, START } from '../../support/fake-ports';
+import { ALL_REQUESTABLE } from '../../support/requestable';
 import { DEV, inFull, storedOf } from '../../support/running-approvals';
 import { STATES } from './wait-states';
 
@@ -108,6 +109,7 @@ function loadInbox(approval, account) {
     .map(({ notice }) => notification(notice))
     .filter((row) => row.recipient === account && isAwaited(approval, row));
   return createInbox({
+    ...ALL_REQUESTABLE,
     clock: fakeClock(at),
     notifications: { loadOpenRequests: async () => rows },
     queries: {

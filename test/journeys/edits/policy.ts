@@ -1,4 +1,5 @@
 import { onTestFinished } from 'vitest';
+import type { SandboxOptions } from '../../../sandbox/sandbox';
 import { POLICIES } from '../../../sandbox/world/pages';
 import { accountId, type World } from '../../../sandbox/world/world';
 import type { ApprovalView, InboxEntry, SubjectView } from '../../../src/app/contract';
@@ -21,6 +22,7 @@ export type Options = {
   scope?: object;
   startsByLabel?: boolean;
   people?: World['people'];
+  manifest?: SandboxOptions['manifest'];
 };
 export const RENEWING: Options = { changes: { renew: true } };
 export type Policy = ReturnType<typeof policyIn>;
@@ -36,15 +38,18 @@ function closedAfterTest(policy: Policy): Policy {
 }
 
 /** Cleo owns a page with the limit 150. Ada, the admin, owns a definition that asks Ben, and asks again after an edit. */
-export async function createPolicy({ changes, step, terms, scope, startsByLabel, people }: Options = {}) {
-  const company = await createCompany({
-    people,
-    spaces: [
-      { id: POLICIES, key: 'POL', name: 'Handbook', admins: [accountId('ana')] },
-      { id: PUBLISHED, key: 'PUB', name: 'Published', admins: [] },
-    ],
-    pages: [{ id: PAGE.id, spaceId: POLICIES, title: TITLE, text: textWith(150), author: accountId('cleo') }],
-  });
+export async function createPolicy({ changes, step, terms, scope, startsByLabel, people, manifest }: Options = {}) {
+  const company = await createCompany(
+    {
+      people,
+      spaces: [
+        { id: POLICIES, key: 'POL', name: 'Handbook', admins: [accountId('ana')] },
+        { id: PUBLISHED, key: 'PUB', name: 'Published', admins: [] },
+      ],
+      pages: [{ id: PAGE.id, spaceId: POLICIES, title: TITLE, text: textWith(150), author: accountId('cleo') }],
+    },
+    manifest ? { manifest } : {},
+  );
   const definition = {
     name: 'Policy',
     scope,

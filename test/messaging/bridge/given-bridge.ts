@@ -48,6 +48,7 @@ import { type People, TRUSTS } from '../../../src/site/people/core/model';
 import { BEN, CLEO, notification, RITA } from '../../support/builders';
 import { EVERYONE_SEES, fakeClock, fakeLog } from '../../support/fake-ports';
 import { createMemoryStore } from '../../support/memory-store';
+import { ALL_REQUESTABLE } from '../../support/requestable';
 import { approvalOf, peopleOf, storedOf } from '../../support/running-approvals';
 import { clickPayload, formOf, MESSAGE, NOW, PERSON, SECRET, signed, TEAM, TOKEN } from '../../support/slack-requests';
 
@@ -228,6 +229,7 @@ export function givenBridge(setting: Setting = {}) {
 
   const value = { ...approvalCodec.write(stored), version: stored.version };
   const inboxOf = createInbox({
+    ...ALL_REQUESTABLE,
     clock,
     notifications: { loadOpenRequests: async () => setting.inbox ?? [row] },
     queries: {

@@ -5,6 +5,7 @@ import { nextArchiveCheckAt } from '../commands/renewal';
 import { checksSeen } from '../content/seen';
 import { APPROVER_LOOKUP_INTERVAL_MS, type Approval, type Step } from '../model';
 import { LOOKUP_DUE } from '../steps/steps';
+import { isSettingObstacle } from '../turns/start-obstacles';
 import { nextAccessRetryAt, nextApproverLookupAt, readAgainAt } from './clock';
 import { expiryOf } from './overdue';
 
@@ -81,7 +82,7 @@ export const needsReadAtVisit = (approval: Approval, pageVersion = 0): boolean =
   isSubjectGone(approval) ||
   awaitsUnarchiving(approval) ||
   isPausedUntilRead(approval) ||
-  hasStartObstacle(approval) ||
+  (hasStartObstacle(approval) && !isSettingObstacle(approval.startObstacle)) ||
   hasNewerPageVersion(approval, pageVersion);
 
 /** No event says that a single work item has left the archive. */

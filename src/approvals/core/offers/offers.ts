@@ -7,6 +7,7 @@ import { answerQuestion, askQuestion } from '../commands/questions';
 import { inabilityOf } from '../cover/inability';
 import type { Approval, CommandCaller, OpenStep } from '../model';
 import { type Seat, seatOf } from '../steps/seat';
+import { hasActionEnded } from '../verdict/action-end';
 import { isRequestAgainDue, restartRefusal } from './restart-check';
 
 /**
@@ -159,3 +160,7 @@ export function requestAgainOffer(
   if (id === undefined || isExternal(id) || !isRequestAgainDue(approval, id)) return undefined;
   return restartOffer(approval, { id }) && ({} as ActionOffer<'request-again'>);
 }
+
+/** Try again, for the outcome's action at `index`. That it has failed is in its own row, and not in the approval. */
+export const retryOffer = (approval: Approval, index: number, at?: Instant): ActionOffer<'retry-action'> | undefined =>
+  hasActionEnded(approval, index, at) ? undefined : ({} as ActionOffer<'retry-action'>);

@@ -1,14 +1,14 @@
 import type { Instant } from '../../../base/shared/brand';
 import type { SubjectReading } from '../fresh';
-import type { Approval } from '../model';
+import type { Approval, StartObstacle } from '../model';
 import { type ApprovalRun, append, eventsOf } from '../run';
-import { needsNewApproval } from '../verdict/follow-up';
+import type { ApprovalTransition } from '../transition';
 import { subjectTurnsOf, turnEvents } from './closed-turns';
 import { editNewsAfter, quietEditNews } from './edit-news';
 import { withStartObstacle } from './edit-renewal';
 import { recordEditsAfterApproval } from './editors';
+import { asksForRequest } from './start-obstacles';
 import { turnsOf } from './turns';
-import { isStuckUntilRestart } from './vouching';
 import { type HoldUp, waitStateOf } from './wait-state';
 
 /**
@@ -48,7 +48,16 @@ export function syncTurns(start: ApprovalRun, run: ApprovalRun, reading: Subject
   return append(run, { next: { ...next, editNews }, events: handoverEvents });
 }
 
-const asksForRequest = (approval: Approval): boolean => needsNewApproval(approval) || isStuckUntilRestart(approval);
+/** Records an obstacle, or its end, that was found without processing the approval. */
+export function changeStartObstacle(
+  before: Approval,
+  obstacle: StartObstacle | undefined,
+  at: Instant,
+): ApprovalTransition {
+  const next = withStartObstacle(before, obstacle, at);
+  if (hasTurnChangedHands(before, next, at)) return { next, events: [{ type: 'turns.changed', isBack: true }] };
+  return { next, events: asksForRequest(next) ? [{ type: 'turns.changed' }] : [] };
+}
 
 /** Whether a turn that began earlier has fallen to someone else, such as the requester of a page that is now theirs. */
 function hasTurnChangedHands(before: Approval, after: Approval, at: Instant): boolean {

@@ -3,6 +3,7 @@ import { failureLines } from '../../../messaging/delivery/failures/failure-text'
 import { isSubjectUnseen } from '../../../site/subjects/core/writes/obstacles';
 import { effectsOf } from '../../core/approval';
 import type { Step } from '../../core/model';
+import { retryOffer } from '../../core/offers/offers';
 import { actionIndex, isForwarded } from '../keys';
 import { howToLetIn } from '../words/advice';
 import { shutOutCause } from '../words/shut-out';
@@ -31,6 +32,7 @@ export function actionFailed(source: MessageSource): ApprovalMessage {
   const { approval, row, isEmail, isTitlesOnly } = source;
   const { notes, quotes } = failureLines(row.failure);
   const effect = row.failure && effectsOf(approval)[actionIndex(row.failure)];
+  const retry = row.failure && retryOffer(approval, actionIndex(row.failure));
   // An email has no Try again.
   const hasButtonInPanel = isEmail && !isForwarded(row);
   return {
@@ -41,7 +43,7 @@ export function actionFailed(source: MessageSource): ApprovalMessage {
       ...(hasButtonInPanel ? [['Try again is under Approvals.']] : []),
     ],
     quotes,
-    offers: { retry: true },
+    offers: { retry },
     options: isEmail && !hasButtonInPanel ? ['retry-in-history'] : [],
   };
 }

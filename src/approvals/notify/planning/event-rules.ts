@@ -218,10 +218,13 @@ export function mayChangeHeading({ status, terms }: Approval, { type }: Approval
   return type === 'steps.missing' || type === 'approval.lapsed' || type === 'line.changed';
 }
 
-/** The outcome of an unanswered renewal also says whether the approval before it is still valid. */
-export const mayChangeOutcomeNotice = (approval: Approval, event: ApprovalEvent): boolean =>
-  mayChangeHeading(approval, event) ||
-  (event.type === 'turns.changed' && approval.status !== 'pending' && approval.listing?.renews !== undefined);
+/** An expiry's notice also has Request again, and that of an unanswered renewal says whether the last approval holds. */
+export function mayChangeOutcomeNotice(approval: Approval, event: ApprovalEvent): boolean {
+  if (mayChangeHeading(approval, event)) return true;
+  const { status, listing } = approval;
+  if (event.type !== 'turns.changed' || status === 'pending') return false;
+  return status === 'expired' || listing?.renews !== undefined;
+}
 
 export const noticeFor = (approval: Approval, event: ApprovalEvent): Notice | undefined =>
   ruleOf(event).notice?.(event, approval);

@@ -65,6 +65,23 @@ export function planTurns(
   return { created, updated: changesText ? updated : [] };
 }
 
+/** The notices that ask for a new request follow what prevents one, even those that are otherwise sent only once. */
+export function requestNoticesToRedraw(
+  approval: Approval,
+  events: readonly TimedEvent[],
+  stored: readonly Notification[],
+): readonly Notification[] {
+  const mayChangeOffer = ({ event: { type } }: TimedEvent): boolean =>
+    type === 'turns.changed' || (type === 'content.changed' && approval.startObstacle !== undefined);
+  if (approval.status === 'pending' || !events.some(mayChangeOffer)) return [];
+  // Once it is kept up to date, a notice about an archived approval would say only that.
+  if (approval.shelved !== undefined) return [];
+  const asking = turnNoticesOf(approval).filter(({ turn }) => turn.task === 'replace-lapsed' || turn.task === 'revise');
+  return stored
+    .filter((row) => !row.isKept && isShownInSlack(row))
+    .filter((row) => asking.some(({ turn, notice }) => row.topic === notice.topic && isNoticeOfTurn(row, turn)));
+}
+
 /** Turns of all kinds that pass on after they began wait for each other, and form one list. */
 function batchingOf(turn: ApprovalTurn, events: readonly TimedEvent[]): Partial<PlannedNotification> {
   const isLate = turn.passed && events.some(isHandover) && !events.some((entry) => beginsTurn(turn, entry));

@@ -51,8 +51,7 @@ export type OfferedActions = {
   readonly review?: StepToDecide;
   readonly undo?: UndoOffer;
   readonly remind?: ActionOffer<'remind'>;
-  /** Whether an action has failed is in its own row, and the notice ends with that. */
-  readonly retry?: boolean;
+  readonly retry?: ActionOffer<'retry-action'>;
   /** `isEarly` is set if Baton would request approval by itself later. */
   readonly restart?: ActionOffer<'request-again'> & { readonly endsEarlier: boolean; readonly isEarly?: boolean };
   readonly checkAccess?: boolean;
@@ -116,7 +115,7 @@ export function messageButtons(
     ...buttonIf(answer, 'answer-question'),
     ...(review ? [{ ...reviewButton(subject, token, behavior), text: label('Review and decide') }] : []),
     ...undoButtons,
-    ...(retry ? [button('retry-action', token)] : []),
+    ...buttonIf(retry, 'retry-action'),
     ...(restart ? [restartButton(subject, token, restart)] : []),
     ...(remind ? [remindButton(subject, token, remind)] : []),
     openButton(subject),

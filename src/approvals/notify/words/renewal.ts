@@ -65,27 +65,41 @@ export const NOT_RENEWED: Record<EditRenewalFault, string> = {
 export const notRenewedText = ({ edited }: Approval): string | undefined =>
   edited?.notRenewed && `Baton didn’t ask the approvers by itself, because ${NOT_RENEWED[edited.notRenewed.because]}.`;
 
-const OBSTACLES: Record<StartObstacle, string> = {
-  'definition-archived': 'The definition was archived. Choose another one under Approvals.',
-  'out-of-scope':
-    'The definition isn’t offered in this space. Choose another one under Approvals, or ask an admin to offer it here.',
-  'outside-space': 'The definition belongs to another space. Choose another one under Approvals.',
-  'no-step-applies': 'No step of the definition applies here. Choose another definition under Approvals.',
-  'page-too-large': 'The page is too large for Baton to compare. First split it into smaller pages.',
-  'not-licensed':
-    'This site has no active license for Baton. Ask a Jira admin to renew it, then request approval under Approvals.',
-  'owner-without-access':
-    'Baton can’t confirm that the definition’s owner has access. Give it to them, then request approval under Approvals.',
-  'external-not-allowed':
-    'The definition has external approvers. Ask a Jira admin to allow them, then request approval under Approvals.',
-  'needs-people': 'The definition has changed. Choose the approvers in a new request under Approvals.',
-  'unfit-approver': 'Baton can’t ask the same approvers again. Choose others in a new request under Approvals.',
-  'direct-off': 'Direct requests are turned off on this site. Choose a definition under Approvals.',
+const ANOTHER = 'Choose another one under Approvals';
+
+const OBSTACLES: Record<StartObstacle, readonly [cause: string, remedy: string]> = {
+  'definition-archived': ['The definition was archived', ANOTHER],
+  'out-of-scope': ['The definition isn’t offered in this space', `${ANOTHER}, or ask an admin to offer it here`],
+  'outside-space': ['The definition belongs to another space', ANOTHER],
+  'no-step-applies': ['No step of the definition applies here', 'Choose another definition under Approvals'],
+  'page-too-large': ['The page is too large for Baton to compare', 'First split it into smaller pages'],
+  'not-licensed': [
+    'This site has no active license for Baton',
+    'Ask a Jira admin to renew it, then request approval under Approvals',
+  ],
+  'owner-without-access': [
+    'Baton can’t confirm that the definition’s owner has access',
+    'Give it to them, then request approval under Approvals',
+  ],
+  'external-not-allowed': [
+    'The definition has external approvers',
+    'Ask a Jira admin to allow them, then request approval under Approvals',
+  ],
+  'needs-people': ['The definition has changed', 'Choose the approvers in a new request under Approvals'],
+  'unfit-approver': ['Baton can’t ask the same approvers again', 'Choose others in a new request under Approvals'],
+  'direct-off': ['Direct requests are turned off on this site', 'Choose a definition under Approvals'],
 };
 
 /** What to do instead of Request again. There is nothing to do while Baton is about to ask by itself. */
 export function obstacleText(approval: Approval): string | undefined {
   const { startObstacle, edited } = approval;
   if (startObstacle === undefined || edited?.renewAt !== undefined) return undefined;
-  return needsNewApproval(approval) ? OBSTACLES[startObstacle] : undefined;
+  return needsNewApproval(approval) ? `${OBSTACLES[startObstacle].join('. ')}.` : undefined;
+}
+
+/** For a person who would have Restart on an open approval. The approval itself goes on. */
+export function noRestartText({ status, startObstacle }: Approval): string | undefined {
+  if (status !== 'pending' || startObstacle === undefined) return undefined;
+  const [cause, remedy] = OBSTACLES[startObstacle];
+  return `Restart isn’t available. ${cause}. To start over, ${remedy.charAt(0).toLowerCase()}${remedy.slice(1)}.`;
 }

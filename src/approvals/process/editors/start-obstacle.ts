@@ -1,4 +1,5 @@
 import type { Instant } from '../../../base/shared/brand';
+import type { Fingerprint, SubjectState } from '../../../site/subjects/core/model';
 import { currentContent, isOutdatedByEdits } from '../../core/approval';
 import { lacksPeople } from '../../core/check-request';
 import { start } from '../../core/commands/start';
@@ -8,6 +9,7 @@ import type { Approval, StartObstacle } from '../../core/model';
 import { carriedOver } from '../../core/steps/chosen';
 import { canVetoLeaveStuck } from '../../core/steps/quorum';
 import { withPeopleOf } from '../../core/turns/next-request';
+import { isSettingObstacle } from '../../core/turns/start-obstacles';
 import { isStuckUntilRestart } from '../../core/turns/vouching';
 import { needsNewApproval } from '../../core/verdict/follow-up';
 import type { Approvals } from '../../store/approvals';
@@ -15,20 +17,33 @@ import { checkRequest, findRestartDefinition, type RequestDeps } from '../reques
 
 export type StartObstacleDeps = RequestDeps & { approvals: Pick<Approvals, 'findStartRefusal'> };
 
-/**
- * Tries the start that would follow this approval, so that Baton neither promises nor offers one that it would
- * refuse. Leaves out what depends on who asks.
- */
+/** The obstacle that a read of the subject stores. It is looked for only if the approval may soon ask for a request. */
 export async function findStartObstacle(
   deps: StartObstacleDeps,
   approval: Approval,
   { state, content }: SubjectReading,
 ): Promise<StartObstacle | undefined> {
   if (!mayNeedSuccessor(approval, content.digest, deps.clock.now())) return undefined;
+  const obstacle = await tryNextStart(deps, approval, state, content);
+  // Under an archived definition, an edit of approved content is no one's turn, and the approval is dormant instead.
+  const isDormant =
+    obstacle === 'definition-archived' && approval.status === 'approved' && !isEnding(approval, deps.clock.now());
+  return isDormant ? undefined : obstacle;
+}
+
+/**
+ * Tries the start that would follow this approval, so that Baton neither promises nor offers one that it would
+ * refuse. Leaves out what depends on who asks.
+ */
+export async function tryNextStart(
+  deps: StartObstacleDeps,
+  approval: Approval,
+  state: SubjectState,
+  basis: Fingerprint = approval.basis,
+): Promise<StartObstacle | undefined> {
   const { id, requester, listing, chosen } = approval;
   const found = await findRestartDefinition(deps, approval, requester);
-  if (!found.ok && found.error === 'direct-off') return found.error;
-  if (!found.ok) return hasTurnWhenArchived(approval, deps.clock.now()) ? 'definition-archived' : undefined;
+  if (!found.ok) return found.error === 'direct-off' ? found.error : 'definition-archived';
 
   const definition = found.value;
   const failedRequest = chosen && listing?.failed && (await deps.approvals.load(listing.failed.id))?.state;
@@ -38,7 +53,7 @@ export async function findStartObstacle(
   if (!checked.ok) return 'out-of-scope';
   if (lacksPeople(definition, carried, state.subject)) return 'needs-people';
 
-  const request = { ...state, ...carried, id, requester, basis: content, automatic: false };
+  const request = { ...state, ...carried, id, requester, basis, automatic: false };
   const started = start(definition, request, deps.clock.now());
   if (!started.ok) return started.error;
   const refusal = await deps.approvals.findStartRefusal(definition, state.subject);
@@ -48,9 +63,12 @@ export async function findStartObstacle(
 
 /** An open request about an edit counts, because it can fail before the page is read again. */
 function mayNeedSuccessor(approval: Approval, digest: string, at: Instant): boolean {
-  const { status, afterEdit, terms, edited } = approval;
-  // Nothing reads this one's subject again, so an obstacle would outlast its cause.
-  if (status === 'rejected' && afterEdit === undefined) return false;
+  const { status, afterEdit, terms, edited, startObstacle } = approval;
+  // An open approval keeps a setting's obstacle for the message about its outcome.
+  if (status === 'pending' && isSettingObstacle(startObstacle)) return true;
+  // This one's subject is read for an undo, which must stay cheap, or to see whether a known obstacle has passed.
+  if (status === 'rejected' && afterEdit === undefined)
+    return startObstacle !== undefined && needsNewApproval(approval);
   if (needsNewApproval(approval) || isEnding(approval, at) || mayGetStuckUntilRestart(approval)) return true;
   const isNewContent = digest !== currentContent(approval).digest;
   if (status === 'pending') return afterEdit !== undefined || (isNewContent && terms.changes.onChange === 'mark');
@@ -61,16 +79,6 @@ function mayNeedSuccessor(approval: Approval, digest: string, at: Instant): bool
 const mayGetStuckUntilRestart = (approval: Approval): boolean =>
   isStuckUntilRestart(approval) ||
   approval.steps.some(({ status, quorum }) => status === 'open' && canVetoLeaveStuck(quorum));
-
-/**
- * Under an archived definition, an edit is someone's turn only if it outdates an open request. A lapse, an expiry, and
- * a stuck step are too.
- */
-function hasTurnWhenArchived(approval: Approval, at: Instant): boolean {
-  const { status, outdatedAt, terms } = approval;
-  if (isEnding(approval, at) || mayGetStuckUntilRestart(approval)) return true;
-  return status === 'pending' && (outdatedAt !== undefined || terms.changes.onChange === 'mark');
-}
 
 /** Whether the approval has lapsed or expired, or is about to. */
 function isEnding(approval: Approval, at: Instant): boolean {

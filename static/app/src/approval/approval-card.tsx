@@ -77,7 +77,12 @@ export function ApprovalCard(props: Props): ReactElement {
           <Menu name={cardName} items={[...menuItems, extraItem]} loadItems={approval.isUnchecked && checked.check} />
         }
       >
-        <Reasons approval={approval} heading={heading} people={people} isEarlier={isEarlier} />
+        <Reasons
+          approval={{ ...approval, notRenewed: withRights.notRenewed }}
+          heading={heading}
+          people={people}
+          isEarlier={isEarlier}
+        />
         <VersionLinks approval={approval} pageVersion={pageVersion} isEarlier={isEarlier} />
         {notes.map((note) => (
           <p key={note} className={styles.note}>

@@ -25,6 +25,18 @@ it('says where Try again is in the email about a failed action, or whom to ask i
   expect(notesOf({ approval, row })).toBe('[]');
 });
 
+it('offers Try again only while the outcome still calls for the action', () => {
+  const closed = closedApproval();
+  const approved = { ...closed, terms: { ...closed.terms, onApproved: [{ type: 'add-label', label: 'ok' } as const] } };
+  const row = { kind: 'notice', step: 0, round: 0, recipient: RITA, topic: 'action-failed' } as const;
+  const failure = { kind: 'effect', step: 0, round: 0, reason: 'forbidden' } as const;
+  const offerIn = (state: typeof closed) =>
+    messageOf({ approval: inFull(state), row: { ...row, failure } }).offers?.retry;
+
+  expect(offerIn(approved)).toBeDefined();
+  expect(offerIn({ ...approved, outdatedAt: closed.closedAt })).toBeUndefined();
+});
+
 it('leaves advice that depends on the reader’s rights out of every default text', async () => {
   const templates = await listTemplates({ modules: withFeatures(ENGINES) } as unknown as Services);
   const needsRights =
