@@ -49,7 +49,7 @@ export function handleTasks(services: ApprovalServices): readonly TaskHandler[] 
       ({ isBulk }) => (isBulk ? 'routine' : undefined),
     ),
     archivedTask.handledBy(async (task) =>
-      (await import('./settings/archived-definition')).syncArchiving(services, task),
+      (await import('./settings/archiving/archived-definition')).syncArchiving(services, task),
     ),
     archivedSpaceTask.handledBy(
       async (task) => (await import('./events/archived-space')).syncArchivedSpace(services, task),

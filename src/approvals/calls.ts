@@ -34,7 +34,7 @@ import { createDefinitionCalls } from './settings/definitions';
 import { createDirectCalls } from './settings/direct';
 import { createFindApproverCalls } from './settings/find-approvers';
 import { createSpaceDefinitionCalls } from './settings/space-definitions';
-import { createTrialCalls } from './settings/trial';
+import { createTrialCalls } from './settings/trial/trial';
 import { createWithoutAccessCalls } from './settings/without-access';
 import { createDeliveryPreview } from './views/delivery-preview';
 import { createGateCalls } from './workflow/calls';

@@ -35,7 +35,7 @@ import { createDeliveryCheck, type DeliveryCheckDeps } from './delivery-check';
 import { createDraftFieldCheck, type DraftFieldDeps, valueFaultsOf } from './draft-fields';
 import { type FileImportDeps, importFile } from './files/import-file';
 import { type CheckedDraft, isFile, readDraft, undefinedIfUnanswered } from './read-draft';
-import { tryWrites } from './try-writes';
+import { tryWrites } from './trial/try-writes';
 
 /**
  * What the editor of definitions does: save, check, archive or restore, and try a draft on a subject. Jira's settings

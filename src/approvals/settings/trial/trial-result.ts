@@ -1,11 +1,11 @@
-import { CONNECT_CONFLUENCE } from '../../base/shared/known-states';
-import type { Notification } from '../../messaging/core/model';
-import { NOT_SEEN, TOO_MANY } from '../../messaging/core/next-action';
-import { hasWaitedInVain } from '../../messaging/core/waiting';
-import type { Subject } from '../../site/subjects/core/model';
-import { refusalText } from '../../site/subjects/core/writes/obstacle-words';
-import { isObstacle } from '../../site/subjects/core/writes/obstacles';
-import type { Approval, Decision } from '../core/model';
+import { CONNECT_CONFLUENCE } from '../../../base/shared/known-states';
+import type { Notification } from '../../../messaging/core/model';
+import { NOT_SEEN, TOO_MANY } from '../../../messaging/core/next-action';
+import { hasWaitedInVain } from '../../../messaging/core/waiting';
+import type { Subject } from '../../../site/subjects/core/model';
+import { refusalText } from '../../../site/subjects/core/writes/obstacle-words';
+import { isObstacle } from '../../../site/subjects/core/writes/obstacles';
+import type { Approval, Decision } from '../../core/model';
 
 /** Judges a test request by the notifications that stand for its writes. */
 

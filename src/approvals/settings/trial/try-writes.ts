@@ -1,11 +1,11 @@
-import { PermanentError, TransientError } from '../../base/shared/errors';
-import type { Effect, SubjectState } from '../../site/subjects/core/model';
-import { sentences, warningText } from '../../site/subjects/core/writes/obstacle-words';
-import { dependsOnStatus } from '../../site/subjects/core/writes/obstacles';
-import type { Diagnosis, Write } from '../../site/subjects/core/writes/write';
-import type { Subjects } from '../../site/subjects/subjects';
-import type { Terms } from '../core/definition';
-import type { WritesView } from '../views/editor-contract';
+import { PermanentError, TransientError } from '../../../base/shared/errors';
+import type { Effect, SubjectState } from '../../../site/subjects/core/model';
+import { sentences, warningText } from '../../../site/subjects/core/writes/obstacle-words';
+import { dependsOnStatus } from '../../../site/subjects/core/writes/obstacles';
+import type { Diagnosis, Write } from '../../../site/subjects/core/writes/write';
+import type { Subjects } from '../../../site/subjects/subjects';
+import type { Terms } from '../../core/definition';
+import type { WritesView } from '../../views/editor-contract';
 
 /** The part of the editor's test that asks, as Baton, whether an approval's writes would be allowed. It makes none. */
 

@@ -1,16 +1,16 @@
 import type * as z from 'zod/mini';
-import { runChainStep } from '../../base/ledger/background/chain';
-import { queueKeptTask } from '../../base/ledger/background/kept-tasks';
-import { isTimeUp } from '../../base/ledger/time-left';
-import { isDirect } from '../core/direct';
-import type { Approval } from '../core/model';
-import { hasReasonForTurn } from '../core/turns/commands';
-import { asksForRequest, isSettingObstacle, type SettingObstacle } from '../core/turns/start-obstacles';
-import { turnsOf } from '../core/turns/turns';
-import { type IndexedStage, positionOf, positionsBetween } from '../core/verdict/listing';
-import { loadSettingObstacle } from '../definition/setting-obstacles';
-import type { ApprovalServices } from '../services';
-import { archivedTask, readTask } from '../store/tasks';
+import { runChainStep } from '../../../base/ledger/background/chain';
+import { queueKeptTask } from '../../../base/ledger/background/kept-tasks';
+import { isTimeUp } from '../../../base/ledger/time-left';
+import { isDirect } from '../../core/direct';
+import type { Approval } from '../../core/model';
+import { hasReasonForTurn } from '../../core/turns/commands';
+import { asksForRequest, isSettingObstacle, type SettingObstacle } from '../../core/turns/start-obstacles';
+import { turnsOf } from '../../core/turns/turns';
+import { type IndexedStage, positionOf, positionsBetween } from '../../core/verdict/listing';
+import { loadSettingObstacle } from '../../definition/setting-obstacles';
+import type { ApprovalServices } from '../../services';
+import { archivedTask, readTask } from '../../store/tasks';
 import { syncShownState } from './archived-state';
 
 /**

@@ -1,15 +1,15 @@
-import { unlessRefused } from '../../base/shared/errors';
-import { writeProperties } from '../../site/subjects/properties';
-import { isSubjectGone } from '../core/approval';
-import type { Approval } from '../core/model';
-import { stageOf } from '../core/verdict/listing';
-import { AS_RECORDED, overallVerdictOf } from '../core/verdict/verdict';
-import { findArchivedDefinitions } from '../definition/archived';
-import { withEnvironment } from '../notify/subject/environment';
-import { correctWrittenField } from '../notify/subject/state-field';
-import { toSubjectProperties } from '../notify/subject/state-property';
-import { markSeries } from '../process/series-marks';
-import type { ApprovalServices } from '../services';
+import { unlessRefused } from '../../../base/shared/errors';
+import { writeProperties } from '../../../site/subjects/properties';
+import { isSubjectGone } from '../../core/approval';
+import type { Approval } from '../../core/model';
+import { stageOf } from '../../core/verdict/listing';
+import { AS_RECORDED, overallVerdictOf } from '../../core/verdict/verdict';
+import { findArchivedDefinitions } from '../../definition/archived';
+import { withEnvironment } from '../../notify/subject/environment';
+import { correctWrittenField } from '../../notify/subject/state-field';
+import { toSubjectProperties } from '../../notify/subject/state-property';
+import { markSeries } from '../../process/series-marks';
+import type { ApprovalServices } from '../../services';
 
 /**
  * Updates the stored copies of a subject's state, after this approval's definition was archived or restored. Only a

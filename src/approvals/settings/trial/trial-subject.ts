@@ -1,15 +1,15 @@
-import { type RefusedAnswer, refused } from '../../base/shared/answer';
-import type { Administrator } from '../../base/shared/brand';
-import { PermanentError, TransientError } from '../../base/shared/errors';
-import { CONNECT_CONFLUENCE } from '../../base/shared/known-states';
-import { err, ok, type Result } from '../../base/shared/result';
-import type { Confluence } from '../../clients/atlassian/confluence/confluence';
-import type { Jira } from '../../clients/atlassian/jira/jira';
-import type { Subject, SubjectState } from '../../site/subjects/core/model';
-import { findReference, type Reference, type ReferenceProblem } from '../../site/subjects/core/reference';
-import type { Subjects } from '../../site/subjects/subjects';
-import type { TrialSuggestion } from '../views/editor-contract';
-import { NO_SUCH_SUBJECT } from '../views/words';
+import { type RefusedAnswer, refused } from '../../../base/shared/answer';
+import type { Administrator } from '../../../base/shared/brand';
+import { PermanentError, TransientError } from '../../../base/shared/errors';
+import { CONNECT_CONFLUENCE } from '../../../base/shared/known-states';
+import { err, ok, type Result } from '../../../base/shared/result';
+import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
+import type { Jira } from '../../../clients/atlassian/jira/jira';
+import type { Subject, SubjectState } from '../../../site/subjects/core/model';
+import { findReference, type Reference, type ReferenceProblem } from '../../../site/subjects/core/reference';
+import type { Subjects } from '../../../site/subjects/subjects';
+import type { TrialSuggestion } from '../../views/editor-contract';
+import { NO_SUCH_SUBJECT } from '../../views/words';
 import { CANNOT_OPEN } from './trial-result';
 
 export type TrialSubjectDeps = {
