@@ -1,5 +1,6 @@
 import type { ApprovalCommand } from '../../src/approvals/core/command';
 import { decide } from '../../src/approvals/core/decide';
+import { hasStaleListings } from '../../src/approvals/core/verdict/series';
 import { createApproverLookup } from '../../src/approvals/process/approver-lookup';
 import { createApprovalUpkeep } from '../../src/approvals/process/upkeep';
 import type { Approvals } from '../../src/approvals/store/approvals';
@@ -36,7 +37,7 @@ export const upkeepWith = (given: Pick<Deps, 'clock' | 'log' | 'approvals'> & Pa
     store: { getMany: async () => new Map() },
     confluence: { fetchPageVersions: async () => [], fetchLicense: async () => 'member' },
     jira: { fetchWorkItemWithHistory: async () => ({ history: { isComplete: true, changes: [] } }) },
-    marks: { update: async () => [] },
+    marks: { update: async () => [], areStale: async (onSubject) => hasStaleListings(onSubject, []) },
     correlation: 'c-1',
     definitions: { load: async () => undefined },
     subjects: {
