@@ -128,7 +128,12 @@ function stuckDetails(approval: Approval, step: Step, reader: PersonId): Details
   if (isVetoed(step)) return { cause, fix, remedy: (fixer) => vetoRemedyText(approval, fixer) };
   if (isDirect(approval.definition) && reader === approval.requester)
     return { cause, fix, remedy: 'Choose someone else.' };
-  return { cause, fix, needsAdmin: true, remedy: (fixer) => remedyText(stuck.reason, step.asks, fixer) };
+  return {
+    cause,
+    fix,
+    needsAdmin: true,
+    remedy: (fixer) => remedyText(stuck.reason, step.asks, fixer, approval.startObstacle),
+  };
 }
 
 function absenceDetails(approval: Approval, step: Step): Details | undefined {

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { DeadlockReason } from '../../../src/approvals/core/model';
-import { decidedText, stuckText } from '../../../src/approvals/core/words';
+import { decidedText, remedyText, stuckText } from '../../../src/approvals/core/words';
+import { deadlockReason } from '../../../src/approvals/schema/step-schema';
 
 it.each<[DeadlockReason, string]>([
   ['nobody-to-ask', 'nobody to ask. An admin can add an approver, or correct the definition and restart the approval.'],
@@ -45,4 +46,11 @@ it('decidedText lists the chosen options', () => {
     'voted for “Yes” and “Later”',
   );
   expect(decidedText(undefined, { kind: 'request-changes' })).toBe('asked for changes');
+});
+
+it.each(deadlockReason.options)('advises no restart for %s if a new request would be refused', (reason) => {
+  const remedy = remedyText(reason, undefined, 'admin', 'definition-archived');
+
+  expect(remedy).toMatch(/admin can \w/);
+  expect(remedy).not.toContain('restart');
 });

@@ -81,7 +81,7 @@ const OBSTACLES: Record<StartObstacle, Obstacle> = {
   },
   // The space's definition is offered only there, which is checked first.
   'outside-space': {
-    advice: 'another one under Approvals',
+    advice: 'and choose another one',
     prepare: ofSpace,
     arise: ({ sandbox }) => sandbox.confluence.move(PAGE.id, PUBLISHED, ADA),
   },
@@ -222,4 +222,19 @@ it('answers a click that no event could prevent with the way on, and takes the b
   ]);
   await policy.start('rita', { chosen: [{ step: 0, people: [accountId('lea')] }] });
   expect(await policy.states()).toEqual(['pending', 'rejected']);
+});
+
+it('stops advising a restart of a stuck step once its definition is archived', async () => {
+  const policy = await openIn('open', OBSTACLES['definition-archived']);
+  policy.sandbox.jira.setActive(accountId('ben'), false);
+  await policy.days(2);
+  const advice = async () => [JSON.stringify((await cardOf(policy)).steps), policy.last('rita')?.words];
+  const withRestart = expect.stringContaining('restart the approval');
+  expect(await advice()).toEqual([withRestart, withRestart]);
+
+  await archive(policy);
+  await policy.wait(2);
+
+  const withoutRestart = expect.stringContaining('can add an approver.');
+  expect(await advice()).toEqual([withoutRestart, withoutRestart]);
 });

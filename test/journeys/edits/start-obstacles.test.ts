@@ -5,7 +5,7 @@ import { GO_AHEAD, openTeam } from '../requests/team';
 import { openApproved, openPolicy, PAGE, type Policy, PUBLISHED, RENEWING } from './policy';
 
 const ONLY_HANDBOOK = { ...RENEWING, scope: { type: 'chosen', projects: [], spaces: ['POL'] } };
-const NOT_OFFERED = 'isn’t offered in this space. Choose another one';
+const NOT_OFFERED = 'isn’t offered in this space. Select Request approval';
 const CHOSEN = { chosen: [{ step: 0, people: [accountId('ben')] }] };
 
 async function moveTo({ sandbox, wait }: Policy, space: string): Promise<void> {
@@ -82,7 +82,7 @@ it('offers no Request again after an expiry while the definition is archived', a
   await policy.asAdmin('definitions/archive', { id: policy.definitionId, archived: true });
   await policy.days(2);
 
-  expect(policy.last('rita')?.words).toContain('The definition was archived. Choose another one');
+  expect(policy.last('rita')?.words).toContain('The definition was archived. Select Request approval');
   expect(policy.last('rita')?.buttons).not.toContain('request-again');
 
   await policy.asAdmin('definitions/archive', { id: policy.definitionId, archived: false });

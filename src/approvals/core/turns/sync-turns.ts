@@ -3,6 +3,7 @@ import type { SubjectReading } from '../fresh';
 import type { Approval, StartObstacle } from '../model';
 import { type ApprovalRun, append, eventsOf } from '../run';
 import type { ApprovalTransition } from '../transition';
+import { isStuck } from '../verdict/listing';
 import { subjectTurnsOf, turnEvents } from './closed-turns';
 import { editNewsAfter, quietEditNews } from './edit-news';
 import { withStartObstacle } from './edit-renewal';
@@ -56,7 +57,9 @@ export function changeStartObstacle(
 ): ApprovalTransition {
   const next = withStartObstacle(before, obstacle, at);
   if (hasTurnChangedHands(before, next, at)) return { next, events: [{ type: 'turns.changed', isBack: true }] };
-  return { next, events: asksForRequest(next) ? [{ type: 'turns.changed' }] : [] };
+  // The advice about a stuck step can include a restart.
+  const changesAdvice = asksForRequest(next) || (next.status === 'pending' && isStuck(next));
+  return { next, events: changesAdvice ? [{ type: 'turns.changed' }] : [] };
 }
 
 /** Whether a turn that began earlier has fallen to someone else, such as the requester of a page that is now theirs. */

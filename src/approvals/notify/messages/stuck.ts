@@ -77,7 +77,7 @@ function stuckStep(source: MessageSource, step: Step, reason: DeadlockReason): A
 /** A reader who has the button needs only its name. */
 function remedyNotes({ approval }: MessageSource, step: Step, reason: DeadlockReason, fixer: Fixer): readonly Phrase[] {
   if (isVetoed(step)) return [[vetoRemedyText(approval, fixer)]];
-  return fixer === 'reader' ? [] : [[remedyText(reason, step.asks)]];
+  return fixer === 'reader' ? [] : [[remedyText(reason, step.asks, 'admin', approval.startObstacle)]];
 }
 
 /** A reader who can vouch gets the button, and the changes to vouch for. */

@@ -65,13 +65,13 @@ export const NOT_RENEWED: Record<EditRenewalFault, string> = {
 export const notRenewedText = ({ edited }: Approval): string | undefined =>
   edited?.notRenewed && `Baton didn’t ask the approvers by itself, because ${NOT_RENEWED[edited.notRenewed.because]}.`;
 
-const ANOTHER = 'Choose another one under Approvals';
+const ANOTHER = 'Select Request approval under Approvals, and choose another one';
 
 const OBSTACLES: Record<StartObstacle, readonly [cause: string, remedy: string]> = {
   'definition-archived': ['The definition was archived', ANOTHER],
-  'out-of-scope': ['The definition isn’t offered in this space', `${ANOTHER}, or ask an admin to offer it here`],
+  'out-of-scope': ['The definition isn’t offered in this space', `${ANOTHER}. Or ask an admin to offer it here`],
   'outside-space': ['The definition belongs to another space', ANOTHER],
-  'no-step-applies': ['No step of the definition applies here', 'Choose another definition under Approvals'],
+  'no-step-applies': ['No step of the definition applies here', ANOTHER],
   'page-too-large': ['The page is too large for Baton to compare', 'First split it into smaller pages'],
   'not-licensed': [
     'This site has no active license for Baton',
@@ -87,7 +87,10 @@ const OBSTACLES: Record<StartObstacle, readonly [cause: string, remedy: string]>
   ],
   'needs-people': ['The definition has changed', 'Choose the approvers in a new request under Approvals'],
   'unfit-approver': ['Baton can’t ask the same approvers again', 'Choose others in a new request under Approvals'],
-  'direct-off': ['Direct requests are turned off on this site', 'Choose a definition under Approvals'],
+  'direct-off': [
+    'Direct requests are turned off on this site',
+    'Select Request approval under Approvals, and choose a definition',
+  ],
 };
 
 /** What to do instead of Request again. There is nothing to do while Baton is about to ask by itself. */

@@ -52,12 +52,15 @@ const CASES: Record<(typeof KINDS)[number], readonly [Approval, advice: readonly
   lapsed: [
     [lapsed, ['Request approval again if you still need it.']],
     [{ ...lapsed, listing: { replacedBy: open.id } }, []],
-    [{ ...lapsed, startObstacle: 'direct-off' }, ['Choose a definition under Approvals.']],
+    [{ ...lapsed, startObstacle: 'direct-off' }, ['Select Request approval under Approvals, and choose a definition.']],
   ],
   'edit-waiting': [[outdated, []]],
   outdated: [
     [outdated, ['Request approval again for the new version.']],
-    [{ ...outdated, startObstacle: 'definition-archived' }, ['Choose another one under Approvals.']],
+    [
+      { ...outdated, startObstacle: 'definition-archived' },
+      ['Select Request approval under Approvals, and choose another one.'],
+    ],
   ],
   'content-changed': [[closedApproval(), []]],
   'not-approved': [
