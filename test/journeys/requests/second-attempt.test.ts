@@ -29,7 +29,7 @@ describe('the request after a rejection, for a page that was never approved', ()
       expect(text).toMatch(/Changed since version 2 was rejected.*450.*275/s);
       expect(text).not.toMatch(/approved/i);
     }
-    expect(policy.last('ben')?.words).toMatch(/“Too much.”\n.+ restarted .+\nChanged since version 2/);
+    expect(policy.last('ben')?.words).toMatch(/“Too much.”\n.+ requested approval again\.\nChanged since version 2/);
     expect(panel.lastApprovedVersion).toBeUndefined();
   });
 
