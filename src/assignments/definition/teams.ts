@@ -143,12 +143,15 @@ export function teamAt(facts: Facts, at: Instant): Team {
   const nextAtWork = (id: AccountId): Instant => after(id, 0);
   const onCall = rota?.at(at);
   const leavesAt = (id: AccountId): Instant | undefined => nextAbsenceAt(absences.get(id), at);
+  /** 0 for the person on call, and higher for their backups. */
+  function layerOf(id: AccountId): number | undefined {
+    const layer = facts.isDaytimeOnly && nextAtWork(id) > at ? undefined : onCall?.people.indexOf(id);
+    return layer === -1 ? undefined : layer;
+  }
 
   const members = pool.members.map(({ id, joinedAt, isAddedByLead }): Team['members'][number] => {
     const { skills = [], sharePercent = 100 } = people.get(id) ?? {};
     const pastReturns = (absences.get(id) ?? []).map(({ until }) => until).filter((until) => until <= at);
-    // 0 for the person on call, and higher for their backups.
-    const layer = facts.isDaytimeOnly && nextAtWork(id) > at ? undefined : onCall?.people.indexOf(id);
     return {
       id,
       isActive: active.get(id) === true,
@@ -159,7 +162,7 @@ export function teamAt(facts: Facts, at: Instant): Team {
       leavesAt: leavesAt(id),
       isWorking: nextAtWork(id) <= at,
       isOnlyOnCall: rota !== undefined && !hoursOf(id)?.hours.length,
-      layer: layer === -1 ? undefined : layer,
+      layer: layerOf(id),
       skills: new Set(skills.map(textKey)),
       capacity: capacityOf(pool, people.get(id)),
       share: sharePercent / 100,
@@ -181,6 +184,7 @@ export function teamAt(facts: Facts, at: Instant): Team {
     isLeadOut: active.get(pool.lead) !== true || absenceAt(absences.get(pool.lead), at) !== undefined,
     standInsChangeAt: leavesAt(pool.lead),
     members,
+    hasEmptiedShift: onCall?.people.some((id) => layerOf(id) !== undefined && !members.some((each) => each.id === id)),
     changesAt,
     after,
     minutesUntil: (id, then) => time.between(hoursOf(id), at, then) / 60_000,

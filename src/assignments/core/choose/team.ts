@@ -25,6 +25,8 @@ export type Team = {
     /** The rule never asks them, so waiting for them is pointless. */
     readonly isSpared?: boolean;
   })[];
+  /** The schedule has someone on call who has left the pool. */
+  readonly hasEmptiedShift?: boolean;
   /** When the next shift begins or the next absence ends. */
   readonly changesAt: Instant;
   /** Adds `minutes` of the person's working time to the team's instant. */
@@ -50,6 +52,10 @@ export type Team = {
 
 /** The team's instant if the person is within their working hours, or else when those next begin. */
 export const nextAtWork = (team: Team, person: AccountId): Instant => team.after(person, 0);
+
+/** Whether an on-call shift is running, even if its person is away or has left the pool. */
+export const isShiftRunning = ({ members, hasEmptiedShift = false }: Team): boolean =>
+  hasEmptiedShift || members.some(({ layer }) => layer !== undefined);
 
 export type Workers = ReadonlyMap<AccountId, Worker>;
 

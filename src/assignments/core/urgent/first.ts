@@ -1,6 +1,7 @@
 import type { AccountId } from '../../../base/shared/brand';
 import type { Assignment } from '../../schema/assignment-schema';
 import type { SearchAttempt } from '../choose/attempt';
+import { isShiftRunning } from '../choose/team';
 import { departureOf } from '../review';
 import type { AssignmentTransition } from '../transition';
 import { isUnanswered } from './state';
@@ -27,8 +28,7 @@ export function assigneeToAsk(
 
   // Outside a rotation's hours, no one is woken.
   const onCall = teams.get(rule.pool);
-  const isOutsideHours =
-    Boolean(onCall?.rotation().length) && !onCall?.members.some(({ layer }) => layer !== undefined);
+  const isOutsideHours = onCall !== undefined && onCall.rotation().length > 0 && !isShiftRunning(onCall);
   const isAtWork = [...teams.values()].some(({ members }) =>
     members.some((member) => member.id === id && member.isWorking && !member.isOnlyOnCall),
   );

@@ -4,7 +4,7 @@ import { NEVER } from '../../../base/time/instant';
 import type { Page, Paging } from '../../schema/assignment-schema';
 import { isFromPool, leadsOf, type Offer, offerOf } from '../assignment';
 import { chooseCandidate } from '../choose/route';
-import { candidatesOf, IDLE, type Team, type Workers } from '../choose/team';
+import { candidatesOf, IDLE, isShiftRunning, type Team, type Workers } from '../choose/team';
 import { type AssignmentTransition, ask, emit, escalate, markRepeated, set, setSearch } from '../transition';
 import { isPaged, isUnanswered } from '../urgent/state';
 
@@ -175,7 +175,7 @@ function nextInRotation(
   { teams, workers }: PagingRun,
 ): AccountId | undefined {
   const team = teams.get(routing.pool);
-  if (!team?.members.some(({ layer }) => layer !== undefined)) return undefined;
+  if (team === undefined || !isShiftRunning(team)) return undefined;
   const asked = [...next.asked, ...pages.map(({ to }) => to), ...(next.escalation ? leadsOf(next.routing) : [])];
   const { skills, formerSkills, excluded } = next.search?.demand ?? {};
   const candidates = candidatesOf(team, workers, next.item.id)

@@ -3,7 +3,7 @@ import { MINUTE_MS } from '../../../base/shared/durations';
 import type { Holder } from '../../schema/assignment-schema';
 import { hasBegun, isOnCallWork, leadsOf, waitsForOthers } from '../assignment';
 import type { ItemFacts, NotYet } from '../choose/match';
-import { nextAtWork, type Team } from '../choose/team';
+import { isShiftRunning, nextAtWork, type Team } from '../choose/team';
 import type { Roster } from '../review';
 import { type AssignmentTransition, emit, set, setAttention } from '../transition';
 import { hasTimeToStart, START_KEY } from './due';
@@ -111,8 +111,8 @@ function timerOf(
   team: Team,
   { teams }: Pick<Roster, 'teams'>,
 ): Timer {
-  const { members } = (belongsTo && teams.get(belongsTo.pool)) ?? team;
-  const isSomeoneOnCall = why === 'on-call' || members.some(({ layer }) => layer !== undefined);
+  const onCallTeam = (belongsTo && teams.get(belongsTo.pool)) ?? team;
+  const isSomeoneOnCall = why === 'on-call' || isShiftRunning(onCallTeam);
   if (isOnCallWork(next) && isSomeoneOnCall) {
     return {
       whenLeadIsIn: (then) => then,

@@ -4,7 +4,7 @@ import type { Assignment, Demand, HolderSearch } from '../../schema/assignment-s
 import type { RankedCandidate } from '../../schema/event-schema';
 import type { RoutingRule } from '../../schema/table-schema';
 import { hasSkill } from '../choose/skills';
-import { nextAtWork, type Team } from '../choose/team';
+import { isShiftRunning, nextAtWork, type Team } from '../choose/team';
 import type { RoutingObstacle, Strategy } from '../codes';
 
 /** For work that no one can take now: why it waits, and when to try again, ask the lead, and begin a new round. */
@@ -108,7 +108,7 @@ function escalationTime({ obstacle, rule, team, fallback, asked, at }: Wait): In
   // On-call work that the fallback pool didn't accept can't wait for the first pool's next shift.
   if (rule.strategy === 'on-call' && fallback?.members.some(({ id }) => asked.includes(id))) return at;
   // Outside a rotation's hours, waiting is expected. It isn't expected when the people on call are busy or away.
-  const isSomeoneOnCall = rule.strategy === 'on-call' && team.members.some(({ layer }) => layer !== undefined);
+  const isSomeoneOnCall = rule.strategy === 'on-call' && isShiftRunning(team);
   if (obstacle === 'unavailable') return isSomeoneOnCall ? at : team.after(team.lead, rule.acceptMinutes);
   return obstacle === 'not-accepted' && rule.strategy !== 'on-call' ? nextAtWork(team, team.lead) : at;
 }
