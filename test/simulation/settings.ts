@@ -9,7 +9,7 @@ import type { Stage } from './stage';
 
 export const answer = z.union([
   z.object({ ok: z.literal(true), value: z.unknown() }),
-  z.object({ ok: z.literal(false), error: z.string() }),
+  z.object({ ok: z.literal(false), error: z.string(), effects: z.optional(z.array(z.string())) }),
 ]);
 export type CallResult = z.infer<typeof answer>;
 

@@ -2,6 +2,7 @@ import type { SandboxOptions } from '../../sandbox/sandbox';
 import { routingWorld } from '../../sandbox/world/checkout';
 import { accountId } from '../../sandbox/world/world';
 import type { UserApi } from '../../src/app/contract';
+import { confirming } from './confirming';
 import { wordsOf } from './slack-reading';
 import { accepted, openStory, type Story } from './story';
 
@@ -38,7 +39,7 @@ export async function openCheckout(options: SandboxOptions = {}): Promise<Checko
     call,
     async editPool(changes, by = 'ada') {
       const { version, draft } = accepted(await call('ada', 'pools/get', { id }));
-      return call(by, 'pools/save', { id, version, pool: { ...draft, ...changes } });
+      return confirming((shown) => call(by, 'pools/save', { id, version, pool: { ...draft, ...changes }, ...shown }));
     },
     slackOf(who) {
       const user = members.find(({ email }) => email.startsWith(`${who}@`))?.userId ?? who;

@@ -4,6 +4,7 @@ import type { Answer, AssignmentAction, AssignmentView, Phrase } from '../../src
 import { nomineeOf } from '../../src/assignments/core/assignment';
 import { assignmentCodec } from '../../src/assignments/store/store';
 import { asRecord } from '../../src/base/shared/parse';
+import { confirming } from './confirming';
 import { buttonsOf } from './slack-reading';
 import { accepted, openStory, RELEASES, TEAM } from './story';
 
@@ -116,7 +117,8 @@ export async function openHelpDesk({
         ...draft,
       };
       const version = id && accepted(await story.admin('pools/get', { id })).version;
-      return accepted(await after(story.admin('pools/save', { id, version, pool }))).id;
+      return accepted(await after(confirming((shown) => story.admin('pools/save', { id, version, pool, ...shown }))))
+        .id;
     },
     async rules(rules: readonly object[], { space = 'SHOP', statusMap = {} } = {}) {
       const { version } = accepted(await story.admin('routing/get', { space })).space;

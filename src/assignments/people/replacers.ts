@@ -11,6 +11,7 @@ import type { PlaceResult } from '../../features/replacement/kinds';
 import { canLeave, isScheduled, wouldServeTwice } from '../core/on-call/replace';
 import type { PoolRole } from '../core/person-references';
 import { isMember, namedEntryOf, skillsToPassOn, withMember, withReplacedMember } from '../core/replace-member';
+import { previewLeaving } from '../definition/effects';
 import type { StoredPool } from '../definition/pools';
 import { MAX_MEMBERS } from '../schema/limits';
 import type { Pool, PoolDraft } from '../schema/pool-schema';
@@ -81,13 +82,31 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
     (await assignable.filterAssignable(spaceKey, [person], SKIP_CACHE)).has(person),
   );
 
-  /** Returns false if someone else saved the pool first. */
-  async function save({ pool, revision }: StoredPool, draft: PoolDraft, by: AccountId): Promise<boolean> {
+  async function fetchMembersAfter(pool: Pool, draft: PoolDraft): Promise<readonly AccountId[]> {
     const found = await pools.fetchMembers(draft);
     // Groups over the size limit are only partly read, so the pool keeps its existing members from those groups.
     const groupMembers = pool.members.flatMap(({ id }) => (namedEntryOf(pool, id) ? [] : [id]));
     const named = draft.people.flatMap(({ id, viaGroup }) => (viaGroup ? [] : [id]));
-    const members = found ?? [...new Set([...named, ...groupMembers])];
+    return found ?? [...new Set([...named, ...groupMembers])];
+  }
+
+  /** Leaves out the person's shifts, which are a place of their own. */
+  async function describeWorkLeftBehind(
+    pool: Pool,
+    swap: Pick<Replacement, 'from' | 'to'>,
+  ): Promise<readonly string[] | undefined> {
+    if (namedEntryOf(pool, swap.from) === undefined) return undefined;
+    const { work } = await previewLeaving(
+      services,
+      pool,
+      await fetchMembersAfter(pool, withReplacedMember(pool, swap)),
+    );
+    return work.length === 0 ? undefined : work;
+  }
+
+  /** Returns false if someone else saved the pool first. */
+  async function save({ pool, revision }: StoredPool, draft: PoolDraft, by: AccountId): Promise<boolean> {
+    const members = await fetchMembersAfter(pool, draft);
     return (await pools.save({ draft, members, by, opened: { id: pool.id, revision } })).ok;
   }
 
@@ -164,6 +183,7 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
         joins: namedEntryOf(found, from) !== undefined && !isMember(found, to),
         leads: found.lead === from,
         skills: skillsToPassOn(found, handover),
+        effects: await describeWorkLeftBehind(found, handover),
       };
     },
     apply: (id, replacement) => retryOnConflict(`pool ${id}`, () => replaceInPool(id, replacement)),

@@ -18,12 +18,13 @@ import type { Tables } from '../definition/tables';
 import type { ScheduleChanges } from '../on-call/schedule-changes';
 import type { Assignments } from '../store/assignments';
 import type { Schedules } from '../store/schedules';
+import type { AssignmentQueries } from '../store/store';
 import type { RuleCounts } from './contract';
 
 export type SettingsCaller = { readonly accountId: AccountId };
 
 /** The services that the editors of pools and routing rules share. */
-export type SettingsDeps = Pick<Ports, 'store' | 'clock' | 'ids' | 'isLicensed'> & {
+export type SettingsDeps = Pick<Ports, 'store' | 'clock' | 'ids' | 'correlation' | 'isLicensed'> & {
   jira: Pick<
     Jira,
     | 'fetchProject'
@@ -55,7 +56,8 @@ export type SettingsDeps = Pick<Ports, 'store' | 'clock' | 'ids' | 'isLicensed'>
   changes: Pick<ScheduleChanges, 'stage' | 'handle' | 'refresh'>;
   metrics: { loadRuleCounts(space: string): Promise<RuleCounts> };
   warnings: RoutingWarnings;
-  assignments: Pick<Assignments, 'queueReview'>;
+  assignments: Pick<Assignments, 'queueReview' | 'records'>;
+  queries: AssignmentQueries;
   poolChanged(id: string): Promise<void>;
   /** `until` is omitted when the member is back. */
   absenceChanged(pool: string, absence: { who: AccountId; by: AccountId; until?: Instant }): Promise<void>;

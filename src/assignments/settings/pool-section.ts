@@ -70,7 +70,7 @@ export const poolSection = (
     if (!listed.ok) return listed;
     const { id, position: before = 'on' } = listed.value;
     const position = positionInFile ?? before;
-    const checked = await calls['pools/check'](caller, { id, pool, space });
+    const checked = await calls['pools/check'](caller, { id, pool, space, isImport: true });
     if (!checked.ok) return checked;
     if (checked.value.faults.length > 0) return refusedFor(checked.value.faults);
 
@@ -81,7 +81,13 @@ export const poolSection = (
       notes: [...poolNotes(space, before, position), ...checked.value.warnings.map(({ text }) => text)],
       turnsOn: ifTurnedOn(`the pool ${name}`, before, position),
       async save() {
-        const saved = await calls['pools/save'](caller, { id, version: present?.revision, pool, space });
+        const saved = await calls['pools/save'](caller, {
+          id,
+          version: present?.revision,
+          pool,
+          space,
+          isImport: true,
+        });
         return saved.ok && position !== before
           ? switches['pools/switch'](caller, { id: saved.value.id, position })
           : saved;

@@ -1,12 +1,17 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, type RefusedAnswer, refused, refusedFor } from '../../base/shared/answer';
-import { toAccountId } from '../../base/shared/brand';
+import { type AccountId, toAccountId } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
+import { inParallel } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
+import { isSameJson } from '../../base/shared/same-json';
 import type { Project } from '../../clients/atlassian/jira/routing';
 import { call, parsedLater } from '../../features/call';
 import { refuseOlderVersion } from '../../site/people/newer-version';
+import { detachHolder } from '../core/choose/leaving';
 import { isUsableIn } from '../core/choose/usable';
+import { begin } from '../core/transition';
+import { type PoolEffects, previewArchiving, previewLeaving } from '../definition/effects';
 import type { PoolRefusal, StoredPool } from '../definition/pools';
 import { NOT_SPACE_ADMIN } from '../definition/rights';
 import { MAX_MEMBERS, MAX_POOLS } from '../schema/limits';
@@ -20,12 +25,18 @@ import { HIDDEN, spaceName } from './tables';
 
 const listInput = z._default(z.object({ space: z.optional(spaceName), includesUsed: z.optional(z.boolean()) }), {});
 const poolInput = z.object({ id: poolId });
+/** The effects on open work and shifts that the caller has been shown. */
+const confirmed = z.optional(z.array(z.string()));
+const archiveInput = z.object({ id: poolId, confirmed });
 const draftInput = z.object({
   id: z.optional(poolId),
   version: z._default(z.int(), 0),
   pool: parsedLater<PoolInput>(),
   /** The space that owns a new pool. */
   space: z.optional(spaceName),
+  confirmed,
+  /** An import shows the effects in its own preview, and wakes no one. */
+  isImport: z.optional(z.boolean()),
 });
 const awayInput = z.object({
   id: poolId,
@@ -34,9 +45,10 @@ const awayInput = z.object({
 });
 
 /** A new pool has no `existing`, and a pool of the site has no `space` that owns it. */
-type EditTarget = { existing?: Pool; space?: Project };
+type EditTarget = { existing?: Pool; revision?: number; space?: Project };
 
 const LISTED_MEMBERS = 6;
+const WRITES_AT_ONCE = 8;
 
 const GONE = refused('This pool doesn’t exist, or it was archived.');
 const NOT_ADMIN = refused('Only a Jira admin can create a pool. Ask one to create it with you as its lead.');
@@ -47,6 +59,18 @@ const TOO_LARGE = refused(
   `The pool’s groups have grown past ${MAX_MEMBERS} members, so Baton keeps the members it had. Choose smaller groups.`,
   'groups',
 );
+
+/** Refuses a change that affects open work or shifts, unless the caller has confirmed exactly these effects. */
+function askToConfirm(effects: readonly string[], shown: readonly string[] | undefined): Answer<never> | undefined {
+  if (effects.length === 0 || isSameJson(effects, shown)) return undefined;
+  const error =
+    shown === undefined
+      ? 'This affects open work or on-call shifts.'
+      : 'The work or the shifts have changed. Check the effects again.';
+  return { ...refused(error), effects };
+}
+
+const sentencesOf = ({ work, shifts }: PoolEffects): readonly string[] => [...work, ...shifts];
 
 /** The calls for pools. A save fails with an error on `version` if someone else has saved a newer version. */
 export function createPoolCalls(deps: SettingsDeps) {
@@ -69,17 +93,17 @@ export function createPoolCalls(deps: SettingsDeps) {
     }
     const stored = await loadEditable(caller, input.id);
     if (!stored.ok) return stored;
-    const { pool } = stored.value;
-    return fetchOwningSpace(pool.space, pool);
+    return fetchOwningSpace(stored.value.pool.space, stored.value);
   }
 
   async function fetchOwningSpace(
     idOrKey: string | undefined,
-    existing?: Pool,
+    stored?: StoredPool,
   ): Promise<Result<EditTarget, RefusedAnswer>> {
-    if (idOrKey === undefined) return ok({ existing });
+    const target = { existing: stored?.pool, revision: stored?.revision };
+    if (idOrKey === undefined) return ok(target);
     const space = await jira.fetchProject(idOrKey);
-    return space === undefined ? err(HIDDEN) : ok({ existing, space });
+    return space === undefined ? err(HIDDEN) : ok({ ...target, space });
   }
 
   /** Undefined unless the caller administers the space. */
@@ -96,6 +120,22 @@ export function createPoolCalls(deps: SettingsDeps) {
     const maySee =
       (await routingRights.maySeePool(caller.accountId, stored.pool)) || (await routingRights.isUsedByOwnSpace(id));
     return maySee ? answered(await buildPoolView(deps, caller, stored)) : NOT_MEMBER;
+  }
+
+  /** Returns a refusal if the caller has yet to confirm what becomes of the work and shifts of those who leave. */
+  async function prepareLeaving(
+    existing: Pool,
+    members: readonly AccountId[],
+    input: z.output<typeof draftInput>,
+  ): Promise<Answer<never> | undefined> {
+    const effects = await previewLeaving(deps, existing, members, { wakesNoOne: input.isImport });
+    if (!input.isImport) return askToConfirm(sentencesOf(effects), input.confirmed);
+    // This precedes the save, or the router could take the work back first.
+    const cause = { id: deps.ids.next('cmd'), correlation: deps.correlation };
+    await inParallel(WRITES_AT_ONCE, effects.kept, (id) =>
+      deps.assignments.records.change(id, cause, (state, now) => ok(detachHolder(begin(state, now), existing.id))),
+    );
+    return undefined;
   }
 
   async function reviewAfterSave({ pool: { id, space }, revision }: StoredPool): Promise<void> {
@@ -172,9 +212,14 @@ export function createPoolCalls(deps: SettingsDeps) {
         const target = await loadEditableOrNew(caller, input);
         if (!target.ok) return target.error;
         const checked = await checkPool(deps, input.pool, { caller, ...target.value, occasion: 'draft' });
-        return answered(
-          checked.ok ? { faults: [], warnings: checked.value.warnings } : { faults: checked.error, warnings: [] },
-        );
+        if (!checked.ok) return answered({ faults: checked.error, warnings: [] });
+        const { members, warnings } = checked.value;
+        const { existing } = target.value;
+        const effects =
+          input.isImport && existing
+            ? sentencesOf(await previewLeaving(deps, existing, members, { wakesNoOne: true }))
+            : [];
+        return answered({ faults: [], warnings: [...effects.map((text) => ({ field: 'people', text })), ...warnings] });
       },
     }),
 
@@ -189,6 +234,10 @@ export function createPoolCalls(deps: SettingsDeps) {
         const checked = await checkPool(deps, pool, { caller, ...target.value, occasion: 'save' });
         if (!checked.ok) return refusedFor(checked.error);
         const { draft, members, warnings } = checked.value;
+        const { existing, revision } = target.value;
+        // A save over a newer version is refused below, so it has no effects.
+        const unconfirmed = existing && revision === version && (await prepareLeaving(existing, members, input));
+        if (unconfirmed) return unconfirmed;
         const opened = id === undefined ? undefined : { id, revision: version };
         const isByLead = !(await routingRights.isAdmin()) || undefined;
         const space = target.value.space?.id;
@@ -202,10 +251,13 @@ export function createPoolCalls(deps: SettingsDeps) {
     /** Refused while a rule uses the pool. */
     'pools/archive': call({
       access: 'shared',
-      input: poolInput,
-      async run({ id }, caller) {
+      input: archiveInput,
+      async run({ id, confirmed: shown }, caller): Promise<Answer<null>> {
         const editable = await loadEditable(caller, id);
         if (!editable.ok) return editable.error;
+        const isUsed = (await pools.list()).some((each) => each.id === id && each.spaces.length > 0);
+        const unconfirmed = !isUsed && askToConfirm(await previewArchiving(deps, editable.value.pool), shown);
+        if (unconfirmed) return unconfirmed;
         const archived = await pools.archive(id, caller.accountId);
         if (!archived.ok) {
           const keys = (await tables.loadSpaces())

@@ -16,7 +16,7 @@ export type Fault = { field: string; problem: string };
  * A value, or an error message for the user. `field` names the first invalid input. `failed` marks an unexpected error
  * rather than a refusal, so the same call may succeed later. `pausedUntil` is set if the call needs Jira or Confluence
  * while Atlassian's hourly quota is used up. `newerVersion` is set if a save would overwrite that version; save again
- * with it to overwrite anyway.
+ * with it to overwrite anyway. `effects` says what a change would do to open work; send it back as `confirmed` to go ahead.
  */
 export type Answer<T> =
   | { ok: true; value: T }
@@ -28,6 +28,7 @@ export type Answer<T> =
       failed?: true;
       pausedUntil?: number;
       newerVersion?: number;
+      effects?: readonly string[];
     };
 
 export type RefusedAnswer = { ok: false; error: string; field?: string };

@@ -30,6 +30,8 @@ export type Takeover = {
   leads?: boolean;
   /** The replaced person's skills that the new person lacks. */
   skills?: readonly string[];
+  /** Sentences that say what becomes of the replaced person's open work in the pool. */
+  effects?: readonly string[];
   /** The new person is already in the rotation, so the replaced person is simply removed. */
   leaves?: boolean;
   onCallFrom?: number;

@@ -5,6 +5,7 @@ import type { ItemView, SiteItem } from '../../../src/app/contract';
 import type { ScheduleView } from '../../../src/assignments/settings/on-call/contract';
 import { parseSiteFile } from '../../../src/features/site-file/file-schema';
 import { DEFAULT_SETTINGS, SLACK_SETTINGS } from '../../../src/messaging/workspaces/settings';
+import { confirming } from '../../support/confirming';
 import { accepted, openStory, PEOPLE, RELEASES, type Story, step, TEAM } from '../../support/story';
 
 let story: Story;
@@ -315,7 +316,11 @@ it('keeps the ID of a space’s definition in a setup, but never that of a singl
 it('leaves a former pool member out of an exported rotation', async () => {
   const { poolId: id } = await schedule();
   const { version, draft } = accepted(await story.admin('pools/get', { id }));
-  accepted(await story.admin('pools/save', { id, version, pool: { ...draft, people: draft?.people.slice(0, -1) } }));
+  accepted(
+    await confirming((shown) =>
+      story.admin('pools/save', { id, version, pool: { ...draft, people: draft?.people.slice(0, -1) }, ...shown }),
+    ),
+  );
   const items = await ofKinds('pool', 'schedule');
   await moveToNewSite();
 

@@ -4,6 +4,7 @@ import { accountId } from '../../../sandbox/world/world';
 import type { Answer, ScheduleView, UserApi } from '../../../src/app/contract';
 import { USER_GROUP_PROBLEMS } from '../../../src/assignments/on-call/notify/refusals';
 import { type Checkout, openCheckout } from '../../support/checkout';
+import { confirming } from '../../support/confirming';
 import { wordsOf } from '../../support/slack-reading';
 import { accepted, PEOPLE, storyOf, TEAM } from '../../support/story';
 
@@ -286,7 +287,8 @@ describe('a swap', () => {
     [
       'its pool is archived',
       'Swap request ended',
-      () => story.call('ada', 'pools/archive', { id: poolId }).then(() => story.hours(2)),
+      () =>
+        confirming((shown) => story.call('ada', 'pools/archive', { id: poolId, ...shown })).then(() => story.hours(2)),
     ],
   ])('loses its buttons when %s', async (_, label, end) => {
     await end(await askCleo());

@@ -3,6 +3,7 @@ import { routingWorld } from '../../../sandbox/world/checkout';
 import { accountId, person } from '../../../sandbox/world/world';
 import type { MemberView } from '../../../src/app/contract';
 import { type Checkout, openCheckout } from '../../support/checkout';
+import { confirming } from '../../support/confirming';
 import { accepted, RELEASES, TEAM } from '../../support/story';
 
 const DAY_MS = 86_400_000;
@@ -212,7 +213,7 @@ describe('saving a pool', () => {
       version: 1,
       table: { rules: [{ name: 'All', pool: id, strategy: 'round-robin' }] },
     });
-    accepted(await shop.admin('pools/archive', { id: shop.pool }));
+    accepted(await confirming((shown) => shop.admin('pools/archive', { id: shop.pool, ...shown })));
     expect(accepted(await shop.admin('pools/list')).pools).toMatchObject([{ name: 'Triage' }]);
   });
 

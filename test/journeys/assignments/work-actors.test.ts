@@ -2,6 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import type { AssignmentCommand } from '../../../src/assignments/core/command';
 import type { SchedulePersonCommand } from '../../../src/assignments/core/on-call/command';
 import { type ApiClient, openApi } from '../../support/api-client';
+import { confirming } from '../../support/confirming';
 import { accepted, PEOPLE, type PersonName } from '../../support/story';
 import { openWorkStory, RELEASE_MANAGERS, type WorkStory } from '../../support/work-story';
 
@@ -29,7 +30,11 @@ const CHANGES = {
     if (who === BEN) return story.sandbox.jira.setMembers(RELEASE_MANAGERS.id, [CLEO]);
     story.sandbox.jira.deny('SHOP', 'ASSIGN_ISSUES', [who]);
     story.sandbox.faults.add([{ at: 'queue:deliver:commands', kind: 'lost' }]);
-    accepted(await story.admin('pools/save', { id: poolId, version: 1, pool: { ...POOL, lead: ADA } }));
+    accepted(
+      await confirming((shown) =>
+        story.admin('pools/save', { id: poolId, version: 1, pool: { ...POOL, lead: ADA }, ...shown }),
+      ),
+    );
   },
 };
 type Change = keyof typeof CHANGES;

@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { withCodes } from '../../../src/features/privacy/core/accounts';
 import { APP_ID } from '../../support/atlassian-twins';
+import { confirming } from '../../support/confirming';
 import { accepted, PEOPLE, type PersonName, RELEASES, TEAM } from '../../support/story';
 import { openWorkStory, readable, type WorkSetup, type WorkStory } from '../../support/work-story';
 
@@ -144,7 +145,7 @@ describe('an offer', () => {
     await reported();
     await story.answer('ben', 'accept');
     const pool = { name: 'Support', lead: ADA, people: [{ id: CLEO }] };
-    accepted(await story.admin('pools/save', { id: story.pool, version: 1, pool }));
+    accepted(await confirming((shown) => story.admin('pools/save', { id: story.pool, version: 1, pool, ...shown })));
     await story.settle(10);
 
     expect(story.read('ben')[1]).toContain('Baton took this work item back because you left Support.');
@@ -266,7 +267,7 @@ describe('a closing email', () => {
   ])('follows once if %i emailed offer(s) time out', async (count, name, text) => {
     await reported({ members: ['dev'] }, count);
     const pool = { name: 'Support', lead: ADA, people: [{ id: DEV }, { id: CLEO }] };
-    accepted(await story.admin('pools/save', { id: story.pool, version: 1, pool }));
+    accepted(await confirming((shown) => story.admin('pools/save', { id: story.pool, version: 1, pool, ...shown })));
     await story.settle(35);
     await story.closeItem('SHOP-3', ADA);
     await story.settle(5);

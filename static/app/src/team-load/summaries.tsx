@@ -2,11 +2,11 @@ import { type ReactElement, type ReactNode, useState } from 'react';
 import type { PoolInput, PoolView } from '../../../../src/assignments/settings/contract';
 import { outdate, useChange } from '../api';
 import { HeadingActions } from '../frame/page-heading';
+import { effectsIn, OutcomeOrEffects } from '../routing/pools/effects';
 import { POOL_READS } from '../routing/pools/pool-reads';
 import { editorTexts } from '../texts/editor';
 import { poolFormTexts } from '../texts/pools';
 import { teamLoadTexts } from '../texts/team-load';
-import { Outcome } from '../ui/feedback';
 import { SelectField } from '../ui/field';
 import { FormDialog } from '../ui/form-dialog';
 import { Menu } from '../ui/menu';
@@ -39,13 +39,18 @@ function SummariesDialog({ pool: { id, version }, draft, close }: DialogProps): 
   const save = useChange('pools/save', { done: ({ name }) => poolFormTexts.saved(name), outdates: POOL_READS });
   const send = (): void =>
     save.mutate(
-      { id, version, pool: { ...draft, summaries: chosen === 'both' ? undefined : chosen } },
+      {
+        id,
+        version,
+        pool: { ...draft, summaries: chosen === 'both' ? undefined : chosen },
+        confirmed: effectsIn(save.data),
+      },
       { onSuccess: (answer) => (answer.ok ? close() : void outdate(POOL_READS)) },
     );
   return (
     <FormDialog title={texts.title} confirm={editorTexts.save} isSending={save.isPending} send={send} close={close}>
       <SelectField label={texts.label} hint={texts.hint} options={OPTIONS} value={chosen} onChange={choose} />
-      <Outcome change={save} what={poolFormTexts.failed} />
+      <OutcomeOrEffects change={save} what={poolFormTexts.failed} />
     </FormDialog>
   );
 }

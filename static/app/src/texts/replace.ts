@@ -36,7 +36,10 @@ function inApprovals(places: readonly ReplaceablePlace[], _pair: Pair, showsAll:
   ];
 }
 
-function inPool({ name, joins, leads }: Named & Takeover, { from, to }: Pair): string {
+const inPool = (place: Named & Takeover, pair: Pair): string =>
+  place.effects === undefined ? roleInPool(place, pair) : `${roleInPool(place, pair)}. ${place.effects.join(' ')}`;
+
+function roleInPool({ name, joins, leads }: Named & Takeover, { from, to }: Pair): string {
   if (joins) return `${to} joins ${leads ? 'and leads ' : ''}${name}`;
   return leads ? `${to} leads ${name}` : `${from} leaves ${name}, and ${to} stays`;
 }

@@ -2,6 +2,7 @@ import { expect } from 'vitest';
 import type { LeaveView } from '../../../../src/assignments/on-call/absence/contract';
 import type { AcceptedWork, OpenWorkView } from '../../../../src/assignments/panel/contract';
 import type { PoolSummary } from '../../../../src/assignments/settings/contract';
+import { confirming } from '../../../support/confirming';
 import { accepted, PEOPLE } from '../../../support/story';
 import { ROUTED_SPACES, type WideSite } from '../site';
 import type { Trial } from '../trial';
@@ -14,7 +15,9 @@ const CLEO = PEOPLE.cleo.accountId;
 async function editPool({ admin, sandbox }: WideSite, id: string, change: object) {
   sandbox.clock.advance(PAUSE_MS);
   const { draft, version } = accepted(await admin('pools/get', { id }));
-  return accepted(await admin('pools/save', { id, version, pool: { ...draft, ...change } }));
+  return accepted(
+    await confirming((shown) => admin('pools/save', { id, version, pool: { ...draft, ...change }, ...shown })),
+  );
 }
 
 /** Has one day's shift for each member in turn. Members are named by email address. */

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { confirming } from '../../../support/confirming';
 import type { Action } from '../../actions/action';
 import { ADMIN, handleOf, PEOPLE } from '../../cast';
 import { catchUp } from '../../catch-up';
@@ -54,7 +55,9 @@ export const leaveOrJoin: Action = {
       const found = await askSettings(stage, 'pools/get', { id });
       if (!found.ok && found.error.startsWith('Baton is paused')) return found;
       const { version } = savedPool.parse(found.ok && found.value);
-      return askSettings(stage, 'pools/save', { id, version, pool: toPoolForm({ ...pool, people }) });
+      return confirming((shown) =>
+        askSettings(stage, 'pools/save', { id, version, pool: toPoolForm({ ...pool, people }), ...shown }),
+      );
     }
     if (!(await isSaved(day, `${pool.name} are ${people.join(', ')}`, save))) return;
     members.set(stage.now(), people);

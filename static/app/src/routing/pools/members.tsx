@@ -11,6 +11,7 @@ import { Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
 import type { MenuItem } from '../../ui/menu';
 import { refusalAt } from '../../ui/refusals';
+import { effectsIn, OutcomeOrEffects } from './effects';
 import { LoadBars } from './load-bars';
 import { directMemberIds } from './pool-draft';
 import { POOL_READS } from './pool-reads';
@@ -90,20 +91,20 @@ function RemoveDialog({ pool, draft, person, name, close }: DialogProps & { draf
   const people = draft.people.filter(({ id }) => id !== person);
   const send = (): void =>
     save.mutate(
-      { id: pool.id, version: pool.version, pool: { ...draft, people } },
+      { id: pool.id, version: pool.version, pool: { ...draft, people }, confirmed: effectsIn(save.data) },
       { onSuccess: (answer) => (answer.ok ? close() : void outdate(POOL_READS)) },
     );
   return (
     <FormDialog
       title={texts.removeTitle(name, pool.name)}
-      confirm={texts.confirmRemove}
+      confirm={effectsIn(save.data) ? texts.removeAnyway : texts.confirmRemove}
       appearance="warning"
       isSending={save.isPending}
       send={send}
       close={close}
     >
       <p>{texts.removeHint}</p>
-      <Outcome change={save} what={texts.removeFailed} />
+      <OutcomeOrEffects change={save} what={texts.removeFailed} />
     </FormDialog>
   );
 }

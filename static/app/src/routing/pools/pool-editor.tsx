@@ -14,6 +14,8 @@ import { to } from '../../frame/destinations';
 import { useNavigation } from '../../frame/navigation';
 import { usePeople } from '../../people/people';
 import { poolsPageTexts, poolTexts, poolFormTexts as texts } from '../../texts/pools';
+import { FormDialog } from '../../ui/form-dialog';
+import { Effects, effectsIn } from './effects';
 import { directMemberIds, newPool, withEntryFor } from './pool-draft';
 import { MemberFields, PoolFields } from './pool-fields';
 import { POOL_READS } from './pool-reads';
@@ -75,6 +77,9 @@ type Props = {
   children: (part: FormPart<PoolInput>) => ReactNode;
 };
 
+/** The effects that a save over `version` would have. */
+type Question = { title: string; effects: readonly string[]; version?: number };
+
 /** Edits some fields of a pool, and saves the whole pool. */
 function Editor({ title, back, saved, initial, reopen, children }: Props): ReactElement {
   const { leave } = useNavigation();
@@ -82,32 +87,52 @@ function Editor({ title, back, saved, initial, reopen, children }: Props): React
   const [base, rebase] = useBase(initial, ({ id }: PoolView) => leave(to.pool(id).route));
   const stored = base.stored ?? saved;
   const [showsFaults, setShowsFaults] = useState(true);
+  const [question, setQuestion] = useState<Question>();
   const people = usePeople([initial.lead || undefined, ...directMemberIds(initial)]);
   const save = useChange('pools/save', { done: ({ name }) => texts.saved(name), outdates: POOL_READS });
   const found = save.data?.ok === false ? save.data.faults : undefined;
   const faults = remainingFaults(found ?? [], save.variables?.pool, pool);
   useEffect(() => void focusPath('name'), []);
 
-  function showAnswer(answer: Answer<PoolView>): void {
+  function showAnswer(answer: Answer<PoolView>, version: number | undefined): void {
+    setQuestion(!answer.ok && answer.effects ? { title: answer.error, effects: answer.effects, version } : undefined);
     if (answer.ok) {
       replaceAnswer(query('pools/get', { id: answer.value.id }).queryKey, answer);
       rebase(pool, answer.value);
     } else if (answer.faults !== undefined) setShowsFaults(focusPath(answer.field ?? ''));
   }
 
-  const send = (version = stored?.version): void =>
-    save.mutate({ id: stored?.id, version, pool }, { onSuccess: showAnswer });
+  const send = (version = stored?.version, confirmed?: readonly string[]): void =>
+    save.mutate(
+      { id: stored?.id, version, pool, confirmed },
+      { onSuccess: (answer) => showAnswer(answer, version), onError: () => setQuestion(undefined) },
+    );
+  // Being asked to confirm isn't a failure.
+  const change = effectsIn(save.data) === undefined ? save : { ...save, data: undefined };
 
   return (
     <EditorFrame
       title={title}
       back={back}
       isUnsaved={!isSame(base.draft, pool)}
-      save={{ label: stored ? undefined : texts.create, change: save, send, failed: texts.failed, showsFaults }}
+      save={{ label: stored ? undefined : texts.create, change, send, failed: texts.failed, showsFaults }}
       afterSave={base.close}
       discard={saved ? reopen : (base.close ?? reopen)}
     >
       <div className={form.narrow}>{children({ path: '', value: pool, faults, people, onChange: setPool })}</div>
+      {question && (
+        <FormDialog
+          title={texts.confirmTitle(pool.name)}
+          confirm={texts.saveAnyway}
+          appearance="warning"
+          width="medium"
+          isSending={save.isPending}
+          send={() => send(question.version, question.effects)}
+          close={() => setQuestion(undefined)}
+        >
+          <Effects title={question.title} effects={question.effects} />
+        </FormDialog>
+      )}
     </EditorFrame>
   );
 }

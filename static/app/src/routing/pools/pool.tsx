@@ -14,6 +14,7 @@ import { FormDialog } from '../../ui/form-dialog';
 import { Menu } from '../../ui/menu';
 import { Notice } from '../notice';
 import styles from '../routing.module.css';
+import { effectsIn, OutcomeOrEffects } from './effects';
 import { LoadBars } from './load-bars';
 import { Members } from './members';
 import { POOL_READS } from './pool-reads';
@@ -98,14 +99,14 @@ function ArchiveDialog({ pool: { id, name }, close }: DialogProps): ReactElement
   return (
     <FormDialog
       title={texts.archiveTitle(name)}
-      confirm={texts.confirmArchive}
+      confirm={effectsIn(change.data) ? texts.archiveAnyway : texts.confirmArchive}
       appearance="danger"
       isSending={change.isPending}
-      send={() => change.mutate({ id }, whenAccepted(leave))}
+      send={() => change.mutate({ id, confirmed: effectsIn(change.data) }, whenAccepted(leave))}
       close={close}
     >
       <p>{texts.archiveHint}</p>
-      <Outcome change={change} what={texts.archiveFailed} />
+      <OutcomeOrEffects change={change} what={texts.archiveFailed} />
     </FormDialog>
   );
 }
