@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { mapSpaces, namedListValuesIn, namedSpacesIn, withoutIds } from '../../site/subjects/core/naming';
 import { idOfKey } from '../../site/subjects/core/spaces';
 import type { Definition, DefinitionDraft } from '../core/definition';
@@ -14,6 +15,10 @@ const MAX_FORMER_BYTES = 100_000;
 /** Whether the scope and start condition are the same, with spaces compared either by key or by ID. */
 export const hasSameStart = (draft: DefinitionDraft, current: Definition): boolean =>
   startText(draft) === startText(current) || startText(withIdsAsKeys(draft)) === startText(withIdsAsKeys(current));
+
+/** Whether an editor would show both the same. */
+export const hasSameContent = (draft: DefinitionDraft, current: Definition | undefined): current is Definition =>
+  current !== undefined && isDeepStrictEqual(contentOf(draft), contentOf(current));
 
 export const hasSameSpaceKeysAndIds = (next: Definition, current: Definition): boolean =>
   spacesText(next) === spacesText(current);
@@ -41,6 +46,12 @@ export function asFormerStarts({
 }
 
 const draftWithoutIds = (draft: DefinitionDraft): DefinitionDraft => withoutIds(draft, mapDefinitionIds);
+
+/** As JSON, which leaves out undefined members as the store does. */
+function contentOf(draft: DefinitionDraft): unknown {
+  const { name, description, scope, startWhen, steps, terms } = draftWithoutIds(draft);
+  return JSON.parse(JSON.stringify({ name, description, scope, startWhen, steps, terms }));
+}
 
 const startText = (draft: DefinitionDraft): string =>
   JSON.stringify([draftWithoutIds(draft).scope, draftWithoutIds(draft).startWhen]);

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
 import { type KeptTaskPorts, queueKeptTask } from '../../base/ledger/background/kept-tasks';
 import { type Answer, answered, type Fault, refused, refusedFor } from '../../base/shared/answer';
@@ -9,6 +10,7 @@ import { CONNECT_CONFLUENCE } from '../../base/shared/known-states';
 import { alongside } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
+import { requestId } from '../../features/call';
 import { refuseOlderVersion } from '../../site/people/newer-version';
 import type { Profiles } from '../../site/people/profiles';
 import { SUBJECT_KINDS, type SubjectKey, type SubjectState } from '../../site/subjects/core/model';
@@ -22,6 +24,7 @@ import type { StoredDefinition } from '../definition/definition-codec';
 import type { Definitions, SaveRefusal } from '../definition/definitions';
 import { checkInSpace, type SpaceAdmin, type SpaceRuleDeps } from '../definition/space/rules';
 import type { Spaces } from '../definition/space/spaces';
+import { hasSameContent } from '../definition/versions';
 import type { DryRunner } from '../process/dry-run';
 import { archivedTask } from '../store/tasks';
 import { toDefinitionRow, toDefinitionView } from '../views/definition-view';
@@ -76,6 +79,8 @@ export const idInput = z.object({ id: definitionId });
 export const saveInput = z.object({
   ...targetShape,
   version: z.optional(z.number()),
+  /** All saves without an `id` that share this are saves of one new definition. */
+  requestId: z.optional(requestId),
   /** Whether the author accepts that everyone in the draft's channels can read titles there. Only a Jira admin can. */
   confirmsChannels: z._default(z.boolean(), true),
   isImport: z.optional(z.boolean()),
@@ -94,6 +99,7 @@ export const dryRunInput = z.object({
   }),
 });
 
+type SaveInput = z.output<typeof saveInput>;
 type UnsavedDraft = Omit<DefinitionDraft, 'id'>;
 type Refusal = Extract<Answer<never>, { ok: false }>;
 /**
@@ -108,6 +114,12 @@ const MAX_IN_SPACE = 30;
 const isFromFile = ({ isImport, definition }: z.output<typeof checkInput>): boolean =>
   isImport === true || isFile(definition);
 
+const mayConfirmChannels = ({ confirmsChannels }: SaveInput, { admin }: Target): boolean =>
+  confirmsChannels && admin === undefined;
+
+const asSaved = (definition: Definition): Answer<DefinitionView> =>
+  answered(toDefinitionView({ definition, state: 'active' }));
+
 export type Editing = ReturnType<typeof createEditing>;
 
 export function createEditing(deps: EditingDeps) {
@@ -121,27 +133,44 @@ export function createEditing(deps: EditingDeps) {
   } = createDeliveryCheck({ deliveryTargets });
 
   /** Only the import of a setup passes `newId`. It isn't part of the input, so that no page can choose an ID. */
-  async function save(
-    input: z.output<typeof saveInput>,
+  async function save(input: SaveInput, author: Author, newId?: DefinitionId): Promise<Answer<DefinitionView>> {
+    if (input.id !== undefined || input.requestId === undefined) return saveDraft(input, author, { newId });
+    return createOnce(input, author, idForRequest(input.requestId, author));
+  }
+
+  /** A repeat, as after a lost answer, saves over the first version. The author may have edited the draft meanwhile. */
+  async function createOnce(input: SaveInput, author: Author, id: DefinitionId): Promise<Answer<DefinitionView>> {
+    const saveOver = (earlier: Definition): Promise<Answer<DefinitionView>> =>
+      saveDraft({ ...input, id, version: input.version ?? FIRST_VERSION }, author, { earlier });
+    const before = await definitions.find(id);
+    if (before?.state === 'active') return saveOver(before.definition);
+    const created = await saveDraft(input, author, { newId: id });
+    if (created.ok) return created;
+    // The other half of a double click may have come first.
+    const meanwhile = await definitions.find(id);
+    return meanwhile?.state === 'active' ? saveOver(meanwhile.definition) : created;
+  }
+
+  async function saveDraft(
+    input: SaveInput,
     author: Author,
-    newId?: DefinitionId,
+    { newId, earlier }: { newId?: DefinitionId; earlier?: Definition },
   ): Promise<Answer<DefinitionView>> {
     const found = await resolveTarget(input, author);
     if (!found.ok) return found.error;
     const target = found.value;
-    const confirmsChannels = input.confirmsChannels && target.admin === undefined;
+    const confirmsChannels = mayConfirmChannels(input, target);
     const draft = await prepareToSave(input, target, confirmsChannels);
     if (!draft.ok) return draft.error;
     const reviewed = await resolveAndReview(draft.value, target);
     const faults = valueFaultsOf(reviewed, isFromFile(input));
     if (faults.length > 0) return refusedFor(faults);
     const resolved = { ...reviewed.draft, id: input.id };
+    if (hasSameContent(resolved, earlier)) return asSaved(earlier);
     if (confirmsChannels) await confirmChannels(draft.value, author.accountId);
     const options = { space: target.space, owner: await resolveOwner(target, author), newId };
     const saved = await definitions.save(resolved, author.accountId, input.version, options);
-    return saved.ok
-      ? answered(toDefinitionView({ definition: saved.value, state: 'active' }))
-      : describeSaveRefusal(saved.error, resolved.name, target, author.accountId);
+    return saved.ok ? asSaved(saved.value) : describeSaveRefusal(saved.error, resolved.name, target, author.accountId);
   }
 
   async function check(input: z.output<typeof checkInput>, author: Author): Promise<Answer<DraftCheck>> {
@@ -300,7 +329,7 @@ export function createEditing(deps: EditingDeps) {
 
   /** Runs the checks of a save, and joins the draft's public channels. Returns the draft to store. */
   async function prepareToSave(
-    { definition: formOrFile, isImport }: z.output<typeof saveInput>,
+    { definition: formOrFile, isImport }: SaveInput,
     target: Target,
     confirmsChannels: boolean,
   ): Promise<Result<UnsavedDraft, Refusal>> {
@@ -363,8 +392,15 @@ export function createEditing(deps: EditingDeps) {
   return { find, open, save, check, archive: archiveOrRestore, dryRun: tryOnSubject };
 }
 
+/** Includes the author and their space, so that a request ID can't lead to anyone else's definition. */
+function idForRequest(request: string, { accountId, admin }: Author): DefinitionId {
+  const digest = createHash('sha256').update(JSON.stringify([accountId, admin?.space.id, request]));
+  return toDefinitionId(`def-${digest.digest('hex').slice(0, 20)}`);
+}
+
 const skipChannelCheck = async (draft: UnsavedDraft): Promise<CheckedDraft> => ok(draft);
 
+const FIRST_VERSION = 1;
 const UNSAVED = { id: toDefinitionId('unsaved'), version: 0 };
 export const GONE = refused(NO_DEFINITION, 'id');
 const DUPLICATE = 'To change this definition, select Duplicate.';

@@ -75,6 +75,8 @@ export function DefinitionEditor(props: Props): ReactElement {
     done: ({ form: { name } }) => texts.saved(name),
     outdates: [`${api}/list`, `${api}/activity`],
   });
+  // It outlasts edits, so that a save after a lost answer finds the definition that was created.
+  const [requestId] = useState(() => crypto.randomUUID());
   const check = useChange(`${api}/check`, { isRead: true });
   const rename = useRef<HTMLButtonElement>(null);
   const isSaved = saved !== undefined;
@@ -121,7 +123,7 @@ export function DefinitionEditor(props: Props): ReactElement {
 
   const saveNow = (version: number | undefined): void =>
     save.mutate(
-      { id: stored?.id, version, definition: form, confirmsChannels: false, isImport },
+      { id: stored?.id, version, requestId, definition: form, confirmsChannels: false, isImport },
       { onSuccess: (answer) => (answer.ok ? rebase(form, answer.value) : showFaults(answer.faults)) },
     );
 
