@@ -35,7 +35,7 @@ const notResponding = (product: string | undefined): string => `${product} isn�
 export const productDownIn = (text = ''): 'jira' | 'confluence' | undefined =>
   (['jira', 'confluence'] as const).find((product) => text.startsWith(notResponding(PRODUCTS[product])));
 
-/** Names the state of Jira, Confluence, Forge or the site that caused an error. Returns undefined for a defect in Baton. */
+/** Names the state of Jira, Confluence, Slack, Forge or the site that caused an error. Returns undefined for a defect in Baton. */
 export function knownStateOf(error: unknown): KnownState | undefined {
   if (error instanceof NotConnectedError) return { text: CONNECT_CONFLUENCE, isTemporary: false };
   if (error instanceof NewerFormatError) return { text: UPGRADE_NEEDED, isTemporary: false };
@@ -69,6 +69,7 @@ function outageText(error: unknown): string | undefined {
     if (error.message.endsWith(' 409')) return `${product} was saving another change at the same time.`;
     return isLimited ? `${product} is getting too many requests right now.` : notResponding(product);
   }
+  if (service === 'slack') return 'Slack isn’t answering right now.';
   if (!FORGE_SERVICES.includes(service)) return undefined;
   return isLimited
     ? 'Baton has reached Atlassian’s per-minute limit for this site.'

@@ -1,5 +1,6 @@
 import { ACCOUNT_ID, type AccountId, toAccountId, toSlackTeamId, toSlackUserId } from '../../base/shared/brand';
 import { TransientError } from '../../base/shared/errors';
+import { lazilyFor } from '../../base/shared/lazily';
 import { ok } from '../../base/shared/result';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { PeopleServices } from '../../messaging/delivery/people';
@@ -31,6 +32,9 @@ type Deps = {
 const SLACK_ID = /^(?:(?<team>T[A-Z0-9]{8,30}):)?(?<user>[UW][A-Z0-9]{8,30})$/;
 
 export function createPersonFinder({ jira, people }: Deps): FindPerson {
+  // Without Slack's answer, Baton can't say that an address is unknown. The caller is told to repeat the request.
+  const fetchNameInSlack = lazilyFor((address: string) => people.fetchNameInSlack(address, 'throw'));
+
   /** Compares the addresses of the `candidates`, or searches the whole site if there is no such list. */
   async function findByEmail(
     address: string,
@@ -44,7 +48,7 @@ export function createPersonFinder({ jira, people }: Deps): FindPerson {
       fetchEmails: jira.fetchEmails,
       searchAccounts: (text: string) => jira.searchAccounts(text, 'asApp'),
     };
-    return findAccountsByEmail(search, address, () => people.fetchNameInSlack(address));
+    return findAccountsByEmail(search, address, () => fetchNameInSlack(address));
   }
 
   /** A Slack user counts only if their match is trusted enough to act from Slack. */
@@ -71,6 +75,13 @@ export function createPersonFinder({ jira, people }: Deps): FindPerson {
     return (await Promise.all(pairs.map((pair) => findTrustedAccounts(pair, candidates)))).flat();
   }
 
+  /** A person who isn't allowed gets the same answer as an unknown one, also while Slack doesn't answer. */
+  async function refuseUnlessUnanswered(identifier: string, allowed: AllowedPeople): Promise<ApiOutcome<never>> {
+    const isSlackId = SLACK_ID.test(identifier);
+    if (!isSlackId && 'includes' in allowed) await fetchNameInSlack(normalizeEmail(identifier));
+    return refuseAsUnknown(allowed, isSlackId);
+  }
+
   return async (identifier, allowed) => {
     const isSlackId = SLACK_ID.test(identifier);
     if (!isSlackId && ACCOUNT_ID.test(identifier)) return ok(toAccountId(identifier));
@@ -80,7 +91,7 @@ export function createPersonFinder({ jira, people }: Deps): FindPerson {
       ? findBySlackId(identifier, candidates)
       : findByEmail(normalizeEmail(identifier), candidates));
     const [person, another] = await filterAllowed(allowed, [...new Set(found)]);
-    if (person === undefined) return refuseAsUnknown(allowed, isSlackId);
+    if (person === undefined) return refuseUnlessUnanswered(identifier, allowed);
     return another === undefined ? ok(person) : refuseAsAmbiguous(allowed, isSlackId);
   };
 }

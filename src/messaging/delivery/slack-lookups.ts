@@ -65,18 +65,23 @@ export function createSlackLookups(ports: Ports, { connections, clientOf, pacing
       fetchUser: (user: SlackUserId) => fetchMember({ team, user }),
     }));
 
-  /** Returns undefined if Slack doesn't answer, because the person can still be asked by email. */
-  async function fetchNameInSlack(email: string): Promise<string | undefined> {
+  /** If Slack doesn't answer, this returns undefined, because the person can still be asked by email. Or it throws. */
+  async function fetchNameInSlack(email: string, ifUnanswered: 'skip' | 'throw' = 'skip'): Promise<string | undefined> {
+    let unanswered: TransientError | undefined;
     const askIn = async ({ team, fetchUserByEmail }: Pick<SearchedWorkspace, 'team' | 'fetchUserByEmail'>) => {
       try {
         return (await fetchUserByEmail(email))?.fullName;
       } catch (error) {
         if (!(error instanceof TransientError || error instanceof PermanentError)) throw error;
+        if (error instanceof TransientError) unanswered = error;
         ports.log.warn('slack-name-not-found', { team, ...describeError(error) });
         return undefined;
       }
     };
-    return (await Promise.all((await workspaces()).map(askIn))).find((name) => name !== undefined);
+    const name = (await Promise.all((await workspaces()).map(askIn))).find((each) => each !== undefined);
+    if (name === undefined && unanswered !== undefined && ifUnanswered === 'throw')
+      throw new TransientError(`slack ${unanswered.message}`, { retryAfterMs: unanswered.retryAfterMs });
+    return name;
   }
 
   /** The first active Slack user who has confirmed this address. Guests count too, unless `isMemberNeeded` is set. */

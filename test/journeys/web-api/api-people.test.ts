@@ -133,3 +133,15 @@ it('lists the pools with their leads and members, a page at a time', async () =>
   expect(new Set([...first.pools, ...second.pools].map(({ name }) => name)).size).toBe(26);
   expect([first.pools.length, second.pools.length, second.cursor]).toEqual([25, 1, undefined]);
 });
+
+it('asks for a repeat if only Slack could say whose an address is, and Slack is at its limit', async () => {
+  const { desk, api } = await given();
+  const start = (requester: string) => api.post('/v1/approvals', { ...START, requester });
+  desk.story.sandbox.faults.add([
+    { at: 'slack:users.lookupByEmail', kind: 'rate-limited', retryAfterSeconds: 60, times: 20 },
+  ]);
+
+  const { outcome, error } = await start('office7@example.com');
+
+  expect([outcome, Object(error).message]).toEqual(['500 failed', expect.stringMatching(/Slack.*same request again/)]);
+});
