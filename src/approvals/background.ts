@@ -3,6 +3,7 @@ import type { TaskHandler } from '../base/ledger/task';
 import type { ApprovalId } from '../base/shared/brand';
 import { inParallel } from '../base/shared/parallel';
 import type { ProductListener } from '../features/module';
+import type { RecordNotifier } from '../messaging/delivery/services';
 import type { KnownSubjectEvent } from '../site/subjects/core/model';
 import { subjectTask } from '../site/subjects/events/product-event';
 import { backlogRefsOf } from './events/event-backlog';
@@ -19,6 +20,7 @@ import {
   existingTask,
   readTask,
   searchTask,
+  subjectSyncTask,
   upkeepTask,
   urgentStartsTask,
   waitingStartsTask,
@@ -30,7 +32,10 @@ import { waitingRef } from './store/waiting-row';
  * Confluence, and the scheduled searches for lost events.
  */
 
-export function handleTasks(services: ApprovalServices): readonly TaskHandler[] {
+export function handleTasks(
+  services: ApprovalServices,
+  openNotifier: () => Promise<RecordNotifier>,
+): readonly TaskHandler[] {
   const { log, upkeep, backlog, waitingStarts } = services;
   const openRequestForm = async () => (await import('./slack/request/form')).createRequestForm(services);
   return [
@@ -41,6 +46,9 @@ export function handleTasks(services: ApprovalServices): readonly TaskHandler[] 
     urgentStartsTask.handledBy(({ ids }) => waitingStarts.runUrgent(ids)),
     upkeepTask.handledBy((task) => runEach(log, 'upkeep', [task.upkeep].flat(), upkeep.run)),
     readTask.handledBy(({ approvals }) => refreshFromSubject(services, approvals)),
+    subjectSyncTask.handledBy(async ({ subject }) =>
+      (await import('./subject-sync')).syncSubject(services, await openNotifier(), subject),
+    ),
     searchTask.handledBy(async (task) =>
       task.kind === 'page' ? (await openPageSearch(services)).resume(task) : (await openWorkItemSearch(services))(task),
     ),

@@ -14,6 +14,8 @@ import { APPROVAL_SCOPES } from './web-api/scopes';
  */
 
 const openApprovals = async (services: Services) => services.once((await import('./services')).createApprovalServices);
+const openNotifier = async (services: Services) =>
+  (await import('./notifier')).createApprovalNotifier(await openApprovals(services), services);
 const openCalls = async (services: Services) =>
   (await import('./calls')).createApprovalCalls(await openApprovals(services));
 
@@ -79,8 +81,7 @@ const approval: EngineRecordType = {
       });
     },
   },
-  notifier: async (services) =>
-    (await import('./notifier')).createApprovalNotifier(await openApprovals(services), services),
+  notifier: openNotifier,
   history: async (services) =>
     (await import('./history/notifications')).openApprovalHistory(await openApprovals(services)),
   auditWords: async (services) => (await import('./history/audit')).approvalAuditWords(await openApprovals(services)),
@@ -145,7 +146,8 @@ export const approvals = {
     routes: async (services) => (await services.once(openIntegrations)).webApi(),
   },
 
-  tasks: async (services) => (await import('./background')).handleTasks(await openApprovals(services)),
+  tasks: async (services) =>
+    (await import('./background')).handleTasks(await openApprovals(services), () => openNotifier(services)),
   jobs: [
     {
       name: 'relist-definitions',

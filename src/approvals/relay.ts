@@ -5,9 +5,9 @@ import { lazily } from '../base/shared/lazily';
 import { alongside } from '../base/shared/parallel';
 import type { ApprovalListener } from '../features/approval-facts';
 import { createPublisher } from '../features/webhooks/publish';
-import { WEBHOOKS } from '../features/webhooks/store';
+import { loadWebhooks, WEBHOOKS } from '../features/webhooks/store';
 import type { Notification } from '../messaging/core/model';
-import type { Notify, Snapshot } from '../messaging/core/notifier';
+import type { NotificationPlan, Notify, Snapshot } from '../messaging/core/notifier';
 import { withCause } from '../messaging/core/trace';
 import { forgetMessageTexts } from '../messaging/delivery/history/forget-texts';
 import { noteLeftOut } from '../messaging/delivery/history/left-out';
@@ -19,7 +19,7 @@ import type { Approval } from './core/model';
 import { awaitsRevision } from './core/turns/edit-state';
 import { scriptVerdictOf } from './core/verdict/for-scripts';
 import { labelsOfSeries } from './core/verdict/label-state';
-import { LABELS_WRITE } from './notify/keys';
+import { LABELS_WRITE, PROPERTY_WRITE } from './notify/keys';
 import { newsRowsOf, planNews } from './notify/news/plan';
 import { claimAddressNotices, claimDelegateNotices } from './notify/planning/delegate-notices';
 import { mayChangeOutcomeNotice } from './notify/planning/event-rules';
@@ -30,14 +30,13 @@ import { concernsStoredNotices, requestNoticesToRedraw, turnNoticesOf } from './
 import { claimUncheckedNotices } from './notify/planning/unchecked-notices';
 import { excludedRecipientsIn } from './notify/planning/unsent';
 import { notePagesInUse } from './notify/subject/page-properties';
-import { approvalPublication } from './notify/webhook-events';
+import { approvalPublication, isPublishedTo } from './notify/webhook-events';
 import { loadUnreached } from './process/arrivals';
-import { cancelOverruledOrUndone } from './process/outcome/overruling';
-import { spreadRejections } from './process/outcome/spread-rejections';
-import { hasUnannouncedMarks, markSeries } from './process/series-marks';
+import { markSeries } from './process/series-marks';
 import type { ApprovalServices } from './services';
 import { toAuditEntry } from './store/entries';
 import type { StoredApproval } from './store/store';
+import { isCrowded, mayWaitForSync, queueSubjectSync, reconcileApprovals } from './subject-sync';
 
 /**
  * The relay runs after an approval's record has changed. It has the stored clicks checked, and then turns the outbox's
@@ -83,12 +82,18 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
   /** Turns events into notifications and webhook events. The ledger then writes their audit entries. */
   async function dispatchEvents(stored: StoredApproval, outbox: Outbox): Promise<void> {
     const { state: approval } = stored;
-    const { subject } = approval;
-    const isStarting = hasEvent(outbox, 'approval.started');
     // Webhooks and routing rules are read after the record, so that all that were saved before the events hear of them.
     services.reads.expect([WEBHOOKS, ...listeners.flatMap(({ refs }) => refs)]);
     await answers.sendRefusals(approval, outbox);
+    const events = outbox.map(({ event }) => event);
+    const leavesSubjectToTask = mayWaitForSync(approval, events) && (await isCrowded(services, approval.subject));
+    await (leavesSubjectToTask ? dispatchOwnPart(stored, outbox) : dispatchWithSubject(stored, outbox));
+  }
 
+  async function dispatchWithSubject(stored: StoredApproval, outbox: Outbox): Promise<void> {
+    const { state: approval } = stored;
+    const { subject } = approval;
+    const isStarting = hasEvent(outbox, 'approval.started');
     // Delivery may read all of the subject's approvals to write its property. If it does, that read is reused below.
     let lastRead: readonly StoredApproval[] | undefined;
     const loadAndRemember = async () => {
@@ -112,11 +117,27 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     if (approval.automatic && isStarting) await chargeForLargeStart(services, messageCount);
   }
 
+  /** Leaves to a task all that needs the subject's other approvals: see `subject-sync.ts`. */
+  async function dispatchOwnPart(stored: StoredApproval, outbox: Outbox): Promise<void> {
+    const { state: approval } = stored;
+    const currentSnapshot = withCause(stored.outbox, snapshot(stored));
+    await notifyPeople(stored, outbox, currentSnapshot, withoutMarkWrites);
+    // A webhook's event carries the verdict, which only a read of the others gives.
+    if (isPublishedTo(await loadWebhooks(services.store), outbox)) {
+      const verdict = scriptVerdictOf(approval, statesOf(await loadApprovals(approval.subject)), clock.now());
+      await publish(approvalPublication(stored, outbox, verdict));
+    }
+    if (approval.subject.kind === 'work-item' && outbox.some(mayChangeVerdict)) await tellListeners(approval);
+    await notify(currentSnapshot, { created: [], updated: newsRowsOf(approval) });
+    await queueSubjectSync(services, approval.subject);
+  }
+
   /** Returns the number of new notifications, without the notices about delegates. */
   async function notifyPeople(
     { id, state: approval }: StoredApproval,
     outbox: Outbox,
     currentSnapshot: Snapshot,
+    narrow = (whole: NotificationPlan): NotificationPlan => whole,
   ): Promise<number> {
     const storedNotices = await loadNotices(approval, outbox);
     const outOfDate = [
@@ -124,7 +145,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
       ...requestNoticesToRedraw(approval, outbox, storedNotices),
     ];
     if (outOfDate.length > 0) await redrawRows(services, outOfDate, currentSnapshot.sequence);
-    const basePlan = plan(approval, outbox, storedNotices);
+    const basePlan = narrow(plan(approval, outbox, storedNotices));
     // Three notices would repeat across approvals, so only the first approval to claim one sends it: a step's condition
     // can't be checked, Ben's delegation to an email address was ignored, or an admin has named a delegate for him.
     const withUnchecked = await claimUncheckedNotices(basePlan, approval, outbox, services);
@@ -193,12 +214,8 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     const areListingsStale = await services.marks.areStale(subjectApprovals);
     if (subject.kind === 'work-item' && (areListingsStale || outbox.some(mayChangeVerdict)))
       await tellListeners(approval);
-    // Cancels open approvals that a final rejection overrules, and those started by an edit that has been reverted.
-    await cancelOverruledOrUndone(services, onSubject);
-    await spreadRejections(services, onSubject);
-    // Stores the new listings, and updates the requests that show them and the notices of turns that they end or bring
-    // back. It must follow `tellListeners`: if that fails, the retry has to find the listings still stale.
-    if (areListingsStale || subjectApprovals.some(hasUnannouncedMarks)) await markSeries(services, subjectApprovals);
+    // This must follow `tellListeners`: if that fails, the retry has to find the listings still stale.
+    await reconcileApprovals(services, onSubject, areListingsStale);
   }
 
   async function tellListeners({ subject, definition }: Approval): Promise<void> {
@@ -259,6 +276,11 @@ function mayChangeOthersLabels({ status, outdatedAt }: Approval, entry: { readon
   const isApproving = closesAsApproved(entry) || (entry.event.type === 'approval.settled' && status === 'approved');
   return mayChangeVerdict(entry) && !(isApproving && outdatedAt === undefined);
 }
+
+const withoutMarkWrites = ({ created, updated }: NotificationPlan): NotificationPlan => ({
+  created: created.filter((row) => row !== PROPERTY_WRITE && row !== LABELS_WRITE),
+  updated,
+});
 
 const statesOf = (stored: readonly StoredApproval[]): readonly Approval[] => stored.map(({ state }) => state);
 

@@ -32,6 +32,7 @@ const RECOVERIES: Record<string, Recovery | readonly Recovery[]> = {
   'sync-archived-space': 'kept',
   'cancel-in-project': 'kept',
   'read-subject': ['kept', { needless: 'If a view queued it, the next view finds the same difference.' }],
+  'sync-subject': 'kept',
   upkeep: 'sweep',
   approvers: 'sweep',
   'check-approver-access': ['kept', { needless: 'The next daily lookup queues a check for regained access again.' }],

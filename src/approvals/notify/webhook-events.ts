@@ -46,6 +46,15 @@ export function approvalPublication(
   return { record: stored.id, subject, isDeleted, events };
 }
 
+/** Whether one of the webhooks has subscribed to one of these events. */
+export function isPublishedTo(
+  webhooks: readonly { readonly events: readonly string[] }[],
+  relayed: readonly OutboxEntry<ApprovalEvent>[],
+): boolean {
+  const types = relayed.flatMap(({ event }) => toPublic(event)?.type ?? []);
+  return webhooks.some(({ events }) => types.some((type) => events.includes(type)));
+}
+
 /** Copies each field explicitly, so that a field added to an event later doesn't leave the site by accident. */
 function toPublic(event: ApprovalEvent): PublicEvent | undefined {
   const { type } = event;

@@ -31,6 +31,11 @@ export const accessCheckTask = defineTask(
 /** Makes these approvals reread their subject, which differs from what they last saw. */
 export const readTask = defineTask(z.object({ type: z.literal('read-subject'), approvals: z.array(approval) }));
 
+/** Updates a crowded subject's property, and its approvals' notes about each other. */
+export const subjectSyncTask = defineTask(
+  z.object({ type: z.literal('sync-subject'), subject: z.object({ kind: z.enum(SUBJECT_KINDS), id: z.string() }) }),
+);
+
 /**
  * Continues the backfill, which completes the rows of stored approvals. `version` is the backfill document's version,
  * so that a repeated task does nothing.

@@ -16,6 +16,7 @@ export const BACKGROUND_TRIALS: readonly Trial[] = [
 export const SMALL_BACKGROUND_WORK: readonly string[] = [
   ...['subject-deleted', 'project-deleted', 'read-subject', 'submit-request', 'relinked', 'space-archive'],
   ...['approval-backfill', 'count-messages', 'metrics', 'retention', 'site-check', 'validate-blocks', 'webhooks'],
+  'sync-subject',
   'GET /v1/assignments/{id}',
   ...['accept', 'decline', 'reassign', 'release'].map((action) => `POST /v1/assignments/{id}/${action}`),
 ];
