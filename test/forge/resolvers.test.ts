@@ -388,12 +388,12 @@ describe('an invalid payload', () => {
   const requestId = 'request-abc';
 
   it.each([
-    ['approvals/start', {}, 'definitionId', 'Definition id must be of type string. Request id must be of type string.'],
+    ['approvals/start', {}, 'definitionId', 'Definition id is missing. Request id is missing.'],
     ['approvals/start', { definitionId: '', requestId }, 'definitionId', 'Definition id must name a definition.'],
-    ['approvals/start', { definitionId: 7, requestId }, 'definitionId', 'Definition id must be of type string.'],
+    ['approvals/start', { definitionId: 7, requestId }, 'definitionId', 'Definition id must be text in quotes.'],
     ['approvals/start', { definitionId: 'def-1', requestId: 'short' }, 'requestId', CHARACTERS],
     ['approvals/start', { definitionId: 'def-1', requestId: 'not/allowed' }, 'requestId', CHARACTERS],
-    ['approvals/start', 'text', 'value', 'Value must be of type object.'],
+    ['approvals/start', 'text', 'value', 'Value must be names and values in { }.'],
     [
       'approvals/decide',
       { approvalId: 'a', decision: 'maybe', requestId },
@@ -404,22 +404,22 @@ describe('an invalid payload', () => {
       'approvals/decide',
       { approvalId: 'a', decision: 'reject', comment: 7, requestId },
       'comment',
-      'Comment must be of type string.',
+      'Comment must be text in quotes.',
     ],
-    ['approvals/decide', [], 'value', 'Value must be of type object.'],
-    ['approvals/withdraw', { approvalId: 'a' }, 'requestId', 'Request id must be of type string.'],
+    ['approvals/decide', [], 'value', 'Value must be names and values in { }.'],
+    ['approvals/withdraw', { approvalId: 'a' }, 'requestId', 'Request id is missing.'],
     [
       'approvals/act',
       { approvalId: {}, requestId, action: { type: 'cancel' } },
       'approvalId',
-      'Approval id must be of type string.',
+      'Approval id must be text in quotes.',
     ],
   ])('for %s is rejected with the field and the expected value: %j', async (functionKey, payload, field, error) => {
     expect(await ask(functionKey, payload)).toEqual(invalid(error, field));
   });
 
   it.each([
-    ['slack/connect', { signingSecret: 'a'.repeat(32) }, 'botToken', 'Bot token must be of type string.'],
+    ['slack/connect', { signingSecret: 'a'.repeat(32) }, 'botToken', 'Bot token is missing.'],
     [
       'slack/connect',
       { botToken: 'xoxp-1', signingSecret: 'a'.repeat(32) },
@@ -432,10 +432,10 @@ describe('an invalid payload', () => {
       'signingSecret',
       expect.stringContaining('Basic Information'),
     ],
-    ['definitions/get', {}, 'id', 'Id must be of type string.'],
-    ['choices/groups', {}, 'query', 'Query must be of type string.'],
+    ['definitions/get', {}, 'id', 'Id is missing.'],
+    ['choices/groups', {}, 'query', 'Query is missing.'],
     ['notifications/list', { status: 'lost' }, 'status', expect.stringContaining('Status must be one of pending, ')],
-    ['notifications/list', { cursor: 7 }, 'cursor', 'Cursor must be of type string.'],
+    ['notifications/list', { cursor: 7 }, 'cursor', 'Cursor must be text in quotes.'],
   ])('for the admin call %s is rejected without any write: %j', async (functionKey, payload, field, error) => {
     const before = sandbox.kvs.dump(sandbox.world.site.installationId);
 
@@ -446,7 +446,7 @@ describe('an invalid payload', () => {
   });
 
   it.each([
-    [{ name: 'A' }, 'steps', 'Steps must be of type array.'],
+    [{ name: 'A' }, 'steps', 'Steps is missing.'],
     [{ name: '', steps: [step()] }, 'name', 'Name must not be empty.'],
     [{ name: 'A', steps: [step({ asks: { type: 'user', people: [] } })] }, 'steps[0].asks.people', expect.any(String)],
     [{ name: 'A', steps: [step({ quorum: { type: 'most' } })] }, 'steps[0].quorum.type', expect.any(String)],

@@ -49,3 +49,13 @@ describe('readJson', () => {
     expect(readJson(json)).toMatchObject({ ok: false, faults: [{ field }] });
   });
 });
+
+it.each([
+  ['site', 'under Site settings'],
+  ['templates', 'under Message templates'],
+])('says where to import a file that is marked as %s', (baton, place) => {
+  expect(readJson(JSON.stringify({ baton, format: 1 }))).toEqual({
+    ok: false,
+    faults: [{ field: '', problem: expect.stringContaining(place) }],
+  });
+});

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { toDefinitionId } from '../../base/shared/brand';
 import type { DefinitionFault } from '../../base/shared/faults';
-import { asRecord, type DeepReadonly, MAX_ISSUES, toIssues } from '../../base/shared/parse';
+import { asRecord, type DeepReadonly, entryOf, MAX_ISSUES, toIssues } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
 import { parseBoundedJson } from '../../base/shared/size';
 import { withFileDefaults } from '../../base/shared/steps/file-defaults';
@@ -12,6 +12,12 @@ import { definedStep, definitionParts, MAX_TABLE_ROWS, type StepDefinition, text
 
 /** Marks a file as an exported definition. */
 export const FILE_MARK = { baton: 'approval-definition', format: 1 } as const;
+
+/** Baton's other exports, by their marks. */
+const OTHER_FILES = {
+  site: 'This file holds a whole setup. A Jira admin can import it under Site settings, in General',
+  templates: 'This file holds message templates. A Jira admin can import it under Message templates',
+};
 
 export const LIST_LIMITS = { steps: MAX_STEPS, rows: MAX_TABLE_ROWS };
 export const TOO_MANY_ROWS = `must have at most ${MAX_TABLE_ROWS} rows. Put values with the same approvers in one row`;
@@ -55,7 +61,7 @@ export function parseDraft(input: unknown): Result<DefinitionDraft, DefinitionFa
   const longTables = findLongTables(input);
   if (longTables.length > 0) return err(longTables);
   const parsed = draft.safeParse(input);
-  if (!parsed.success) return err(toIssues(parsed.error.issues).map(explainMissingLastRow));
+  if (!parsed.success) return err(toIssues(parsed.error.issues, input).map(explainMissingLastRow));
   const { baton: fileMark, format: _format, templates: _templates, names: _names, ...parts } = parsed.data;
   // A file may come from another site, where the same names have other IDs.
   return ok(fileMark === undefined ? parts : withoutIds<DefinitionDraft>(parts, mapDefinitionIds));
@@ -67,9 +73,11 @@ export const namesIn = (file: unknown): Readonly<Record<string, string>> => file
 /** Parses a draft from a file's text. */
 export function parseDraftFile(text: string): Result<DefinitionDraft, DefinitionFault[]> {
   const json = parseBoundedJson(text, { limits: LIST_LIMITS });
-  const parsed = json.ok
-    ? parseDraft(completeFile(json.value))
-    : err([{ field: '', problem: `The file ${json.error}` }]);
+  if (!json.ok) return err([{ field: '', problem: `The file ${json.error}` }]);
+  const { baton: mark } = asRecord(json.value);
+  const otherKind = typeof mark === 'string' ? entryOf(OTHER_FILES, mark) : undefined;
+  if (otherKind !== undefined) return err([{ field: '', problem: otherKind }]);
+  const parsed = parseDraft(completeFile(json.value));
   return parsed.ok ? ok(withoutIds(parsed.value, mapDefinitionIds)) : parsed;
 }
 

@@ -27,7 +27,7 @@ type Schema<T> = {
 export function parseOrThrow<T>(schema: Schema<T>, value: unknown, what: string): T {
   const parsed = schema.safeParse(value);
   if (parsed.success) return parsed.data;
-  throw new InvalidInputError(what, toIssues(parsed.error.issues));
+  throw new InvalidInputError(what, toIssues(parsed.error.issues, value));
 }
 
 /** Parses stored data and responses from other services, which the caller cannot correct. */
@@ -41,16 +41,18 @@ export function readOrThrow<T>(schema: Schema<T>, value: unknown, what: string):
 
 /** Everything that Baton stores has the number of its format in `v`. */
 function isAboutNewerFormat({ path, values, errors = [] }: Issue, parsed: unknown): boolean {
-  const found = path.reduce<unknown>((parent, key) => Object(parent)[key], parsed);
+  const found = valueAt(parsed, path);
   const isUnion = errors.length > 0;
   if (isUnion) return errors.every((issues) => issues.some((issue) => isAboutNewerFormat(issue, found)));
   if (path.at(-1) !== 'v' || values === undefined) return false;
   return typeof found === 'number' && values.every((known) => found > Number(known));
 }
 
-export function toIssues(issues: readonly Issue[]): InputIssue[] {
+/** With the `input` that was parsed, a member that is left out is told apart from one of the wrong type. */
+export function toIssues(issues: readonly Issue[], input?: unknown): InputIssue[] {
   // One more than the limit is taken, so that `cutIssues` can tell that some are left out.
   const found = issues.slice(0, MAX_ISSUES + 1).flatMap((issue) => {
+    if (isMissing(issue, input)) return [{ field: toPath(issue.path), problem: 'is missing' }];
     if (issue.keys === undefined) return [{ field: toPath(issue.path), problem: toProblem(issue) }];
     return issue.keys.slice(0, MAX_ISSUES + 1).map((key) => ({
       field: toPath([...issue.path, truncateKey(key)]),
@@ -59,6 +61,19 @@ export function toIssues(issues: readonly Issue[]): InputIssue[] {
   });
   return cutIssues(found);
 }
+
+function isMissing({ path, expected, message }: Issue, input: unknown): boolean {
+  const key = path.at(-1);
+  if (key === undefined || expected === undefined || hasOwnWords(message)) return false;
+  const parent = valueAt(input, path.slice(0, -1));
+  return typeof parent === 'object' && parent !== null && valueAt(parent, [key]) === undefined;
+}
+
+const valueAt = (value: unknown, path: Issue['path']): unknown =>
+  path.reduce<unknown>((parent, key) => Object(parent)[key], value);
+
+/** Our own messages start with "must". */
+const hasOwnWords = (message: string): boolean => message.startsWith('must ');
 
 /** Caps the number of reported issues. The wrong kind of file can produce one per entry, too many for a response. */
 export const MAX_ISSUES = 100;
@@ -80,11 +95,25 @@ function appendToPath(path: string, part: PropertyKey): string {
   return path === '' ? String(part) : `${path}.${String(part)}`;
 }
 
-/** Returns the text that follows the field's name. Our own messages already start with "must". */
+/** zod's names of types, in words for someone who has the file or the request in front of them. */
+const TYPE_WORDS: Readonly<Record<string, string>> = {
+  string: 'text in quotes',
+  number: 'a number',
+  int: 'a whole number',
+  boolean: 'true or false',
+  array: 'a list in [ ]',
+  tuple: 'a list in [ ]',
+  object: 'names and values in { }',
+  record: 'names and values in { }',
+};
+
+/** Returns the text that follows the field's name. */
 function toProblem({ message, expected, values, options, minimum, maximum, origin, format }: Issue): string {
-  if (message.startsWith('must ')) return message;
-  if (typeof expected === 'string') return `must be of type ${expected}`;
+  if (hasOwnWords(message)) return message;
+  const typeWords = typeof expected === 'string' ? entryOf(TYPE_WORDS, expected) : undefined;
+  if (typeWords !== undefined) return `must be ${typeWords}`;
   const allowedValues = values ?? options;
+  if (allowedValues?.length === 1) return `must be ${allowedValues[0]}`;
   if (allowedValues !== undefined) return `must be one of ${allowedValues.join(', ')}`;
   if (minimum === 1 && origin === 'string') return 'must not be empty';
   if (minimum !== undefined) return `must ${withUnit('at least', minimum, origin)}`;

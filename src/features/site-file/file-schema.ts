@@ -43,7 +43,9 @@ export function parseSiteFile(text: string): Result<readonly SiteItem[], string>
     return err('The file’s “format” must be the number 1. If it is from a newer version of Baton, update this site.');
   if (file.items.length > MAX_ITEMS) return err(`A file can have at most ${MAX_ITEMS} items. Split it.`);
   const parsed = validItems.safeParse(file);
-  return parsed.success ? checkItems(parsed.data.items) : err(toSentences(toIssues(parsed.error.issues).slice(0, 3)));
+  return parsed.success
+    ? checkItems(parsed.data.items)
+    : err(toSentences(toIssues(parsed.error.issues, file).slice(0, 3)));
 }
 
 function checkItems(items: readonly SiteItem[]): Result<readonly SiteItem[], string> {

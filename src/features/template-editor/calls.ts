@@ -3,6 +3,7 @@ import type { ChangeDescriber } from '../../base/ledger/change-log';
 import type { Clock } from '../../base/ports';
 import { type Answer, answered, refused, refusedFor, toSentences } from '../../base/shared/answer';
 import type { Administrator, Instant } from '../../base/shared/brand';
+import { asRecord, toIssues } from '../../base/shared/parse';
 import { parseBoundedJson } from '../../base/shared/size';
 import { clip } from '../../messaging/blocks/limits';
 import { type CustomText, confluenceIdOf, type Wording } from '../../messaging/core/wording';
@@ -53,13 +54,16 @@ const previewInput = z.extend(idInput, {
   shown: z.optional(z.record(z.string(), z.boolean())),
 });
 const importInput = z.object({ json: z.string().check(z.maxLength(500_000)), isDryRun: z.optional(z.boolean()) });
+const FILE_MARKS = ['templates', 'approval-definition'];
 const file = z.object({
-  baton: z.string(),
   format: z.literal(1),
   templates: z._default(z.record(z.string(), customText), {}),
 });
 
 const UNKNOWN_TEMPLATE = refused('Baton has no such template.', 'id');
+const SETUP_FILE = refused(
+  'This file holds a whole setup. Import it under Site settings, in General, where you can choose only its templates.',
+);
 const TOO_LARGE = refused(
   `Changed templates can take up to ${MAX_WORDING_BYTES / 1_000} KB in all. Shorten or reset some.`,
 );
@@ -203,9 +207,11 @@ function toEdit(
 function parseImport(json: string, findSlot: (id: string) => Slot | undefined): Answer<readonly TemplateEdit[]> {
   const parsed = parseBoundedJson(json);
   if (!parsed.ok) return refused(`The file ${parsed.error}.`);
-  const { data } = file.safeParse(parsed.value);
-  if (data === undefined)
-    return refused('Choose a file that Baton exported, with a “label” and a “body” for each template.');
+  const { baton: mark } = asRecord(parsed.value);
+  if (mark === 'site') return SETUP_FILE;
+  if (!FILE_MARKS.some((each) => each === mark)) return refused('Choose a file of templates that Baton exported.');
+  const { data, error } = file.safeParse(parsed.value);
+  if (error) return refused(toSentences(toIssues(error.issues, parsed.value).slice(0, 3)));
   const edits: TemplateEdit[] = [];
   for (const [id, text] of Object.entries(data.templates)) {
     const slot = findSlot(id);

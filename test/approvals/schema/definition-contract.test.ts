@@ -101,11 +101,11 @@ describe('a fault', () => {
   const withStep = (more: object) => ({ ...draft(), steps: [draftStep(), { ...draftStep(), ...more }] });
 
   it.each<[string, string, unknown]>([
-    ['value', 'must be of type object', 'Change'],
-    ['value', 'must be of type object', null],
-    ['baton', 'must be one of approval-definition', { ...exported(), baton: 'rule' }],
-    ['format', 'must be one of 1', { ...exported(), format: 2 }],
-    ['name', 'must be of type string', { ...draft(), name: undefined }],
+    ['value', 'must be names and values in { }', 'Change'],
+    ['value', 'must be names and values in { }', null],
+    ['baton', 'must be approval-definition', { ...exported(), baton: 'rule' }],
+    ['format', 'must be 1', { ...exported(), format: 2 }],
+    ['name', 'is missing', { ...draft(), name: undefined }],
     ['colour', 'is not known here', { ...draft(), colour: 'red' }],
     ['steps[1].approvers', 'is not known here', withStep({ approvers: [] })],
     [`${'x'.repeat(50)}…`, 'is not known here', { ...draft(), ['x'.repeat(300)]: 1 }],
@@ -125,15 +125,15 @@ describe('a fault', () => {
       'must be one of user, group, manager, field, role, space-permission, chosen, page-owner, external, table',
       withStep({ asks: { type: 'robot' } }),
     ],
-    ['steps[1].asks.people[1]', 'must be of type string', withStep({ asks: { type: 'user', people: ['a', 7] } })],
-    ['steps[1].quorum.pass', 'must be of type number', withStep({ quorum: { type: 'number', pass: '2' } })],
+    ['steps[1].asks.people[1]', 'must be text in quotes', withStep({ asks: { type: 'user', people: ['a', 7] } })],
+    ['steps[1].quorum.pass', 'must be a number', withStep({ quorum: { type: 'number', pass: '2' } })],
     [
       'terms.changes.onChange',
       'must be one of ignore, tell, mark, ask-again',
       { ...draft(), terms: { changes: { onChange: 'shout' } } },
     ],
     ['terms.undo', 'is not known here', { ...draft(), terms: { undo: 5 } }],
-    ['startWhen.of', 'must be of type object', { ...draft(), startWhen: { op: 'not' } }],
+    ['startWhen.of', 'is missing', { ...draft(), startWhen: { op: 'not' } }],
   ])('is reported when %s %s', (field, problem, value) => {
     expect(faultsOf(value)).toEqual([{ field, problem }]);
   });

@@ -26,19 +26,19 @@ it('returns the parsed value without unknown properties', () => {
 describe('a validation problem', () => {
   it.each<[string, unknown, { field: string; problem: string }[]]>([
     ['an invalid field', { name: '' }, [{ field: 'name', problem: 'must not be empty' }]],
-    ['a missing field', {}, [{ field: 'name', problem: 'must be of type string' }]],
+    ['a missing field', {}, [{ field: 'name', problem: 'is missing' }]],
     ['an enum field', { name: 'A', quorum: 'most' }, [{ field: 'quorum', problem: 'must be one of all, any' }]],
     [
       'a nested field',
       { name: 'A', steps: [{ approvers: ['a', 7] }] },
-      [{ field: 'steps[0].approvers[1]', problem: 'must be of type string' }],
+      [{ field: 'steps[0].approvers[1]', problem: 'must be text in quotes' }],
     ],
-    ['the whole value', 'A', [{ field: 'value', problem: 'must be of type object' }]],
+    ['the whole value', 'A', [{ field: 'value', problem: 'must be names and values in { }' }]],
     [
       'each invalid field',
       { quorum: 'most' },
       [
-        { field: 'name', problem: 'must be of type string' },
+        { field: 'name', problem: 'is missing' },
         { field: 'quorum', problem: 'must be one of all, any' },
       ],
     ],
@@ -57,6 +57,11 @@ it.each<[z.ZodType, unknown, string]>([
   [z.string().max(3), 'four', 'must have at most 3 characters'],
   [z.array(z.number()).min(2), [1], 'must have at least 2 entries'],
   [z.number().max(60), 61, 'must be at most 60'],
+  [z.int(), 1.5, 'must be a whole number'],
+  [z.boolean(), 'yes', 'must be true or false'],
+  [z.array(z.string()), 'a', 'must be a list in [ ]'],
+  [z.record(z.string(), z.string()), [], 'must be names and values in { }'],
+  [z.literal(1), 2, 'must be 1'],
   [z.email(), 'ada', 'is not a valid email'],
   [z.string().regex(/^a/), 'b', 'is not valid'],
 ])('describes the constraint that a value violates (case %#)', (limited, value, problem) => {
@@ -68,7 +73,7 @@ it.each<[z.ZodType, unknown, string]>([
 it.each([
   ['steps[0].approvers', 'must name at least one approver', 'Step 1, approvers must name at least one approver.'],
   ['botToken', 'must be a token', 'Bot token must be a token.'],
-  ['value', 'must be of type object', 'Value must be of type object.'],
+  ['value', 'must be names and values in { }', 'Value must be names and values in { }.'],
 ])('turns a problem in %s into a sentence', (field, problem, sentence) => {
   expect(toSentences([{ field, problem }])).toBe(sentence);
 });

@@ -240,10 +240,20 @@ it('saves nothing if the text or file is invalid, or the person is not an admin'
     await story.admin('templates/import', fileWith({ 'assignment.closed': faulty })),
     await story.admin('templates/import', fileWith({ other: text })),
     await story.admin('templates/import', { json: '[]' }),
+    await story.admin('templates/import', { json: accepted(await story.admin('site/export')).json }),
+    await story.admin('templates/import', fileWith({ 'assignment.closed': { label: 'Closed' } })),
   ];
 
   expect(answers).toMatchObject(
-    ['{{dew}}', 'admin', 'assignment.closed', '“other”', 'Baton exported'].map((words) => ({
+    [
+      '{{dew}}',
+      'admin',
+      'assignment.closed',
+      '“other”',
+      'Baton exported',
+      'a whole setup',
+      'closed, body is missing',
+    ].map((words) => ({
       error: expect.stringContaining(words),
     })),
   );

@@ -137,7 +137,7 @@ function read<T>(
   check: Check<T>,
 ): Result<T, DefinitionFaults> {
   const parsed = schema.safeParse(input);
-  if (!parsed.success) return err(toIssues(parsed.error.issues));
+  if (!parsed.success) return err(toIssues(parsed.error.issues, input));
   const tooLarge = checkSize(parsed.data);
   const faults = tooLarge.length > 0 ? tooLarge : check(parsed.data);
   return faults.length > 0 ? err(cutIssues(faults)) : ok(parsed.data);

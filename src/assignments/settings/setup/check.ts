@@ -34,7 +34,7 @@ const CHECKED_AT_ONCE = 10;
 /** Builds the pool, rotation and rules of a setup, with the checks of their own editors. Saves nothing. */
 export async function checkSetup(deps: SettingsDeps, input: unknown, check: Check): Checked<CheckedSetup> {
   const { data: setup, error } = setupDraft.safeParse(input);
-  if (error) return err(toIssues(error.issues));
+  if (error) return err(toIssues(error.issues, input));
   const poolId = setup.pool ?? deps.ids.next('pool');
   const rules = setup.rules.map((rule) => ({ ...rule, pool: poolId }));
   // The members of a large pool take most of the call's time, so the rules are checked meanwhile.

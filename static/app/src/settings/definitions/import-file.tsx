@@ -88,12 +88,14 @@ function FilePreview({ file, faults, begin }: Props & Preview): ReactElement {
         ))}
         {(isMissingAny ? [] : faults).map(({ field, problem }) => (
           <li key={`${field} ${problem}`} className="error">
-            {field === '' ? null : (
+            {field === '' ? problem : `${labelOf(field)} ${problem}`}
+            {/* The path helps to find a nested value in the file. */}
+            {/[.[]/.test(field) ? (
               <>
-                <code>{field}</code> ({labelOf(field)}){' '}
+                {' '}
+                (<code>{field}</code>)
               </>
-            )}
-            {problem}
+            ) : null}
           </li>
         ))}
         {notes.map((note) => (
