@@ -124,6 +124,12 @@ export function createSlackClient(
       return readOrThrow(shapes.channels, await callRepeatable('conversations.list', args), 'conversations.list');
     },
 
+    /** The first page of the channels that Baton is in. Its entries don't say that Baton is a member. */
+    async listOwnChannels() {
+      const args = { limit: CHANNEL_PAGE_SIZE, types: 'public_channel,private_channel', exclude_archived: true };
+      return readOrThrow(shapes.channels, await callRepeatable('users.conversations', args), 'users.conversations');
+    },
+
     async listChannelMembers(channel: string, cursor?: string): Promise<shapes.SlackListPage<SlackUserId>> {
       const answer = await callRepeatable('conversations.members', { channel, limit: PAGE_SIZE, cursor });
       return readOrThrow(shapes.channelMembers, answer, 'conversations.members');

@@ -23,6 +23,7 @@ export const METHOD_LIMITS: ReadonlyMap<string, RateLimit> = new Map([
   ['conversations.info', TIER_3],
   ['conversations.join', TIER_3],
   ['conversations.list', TIER_2],
+  ['users.conversations', TIER_2],
   ['conversations.members', TIER_4],
   ['usergroups.create', TIER_2],
   ['usergroups.enable', TIER_2],

@@ -26,7 +26,9 @@ export type SlackCallDeps = {
   /** The URLs that Slack uses to call this site. */
   addresses: () => Promise<SlackAddresses>;
   whoAmI: (token: string) => ReturnType<SlackClient['whoAmI']>;
-  clientOf: (connection: Connection) => Pick<SlackClient, 'revoke' | 'fetchChannel' | 'joinChannel' | 'listChannels'>;
+  clientOf: (
+    connection: Connection,
+  ) => Pick<SlackClient, 'revoke' | 'fetchChannel' | 'joinChannel' | 'listChannels' | 'listOwnChannels'>;
   selfCheck: (connection: Connection, account: AccountId) => Promise<SelfCheck>;
   inboundCheck: Pick<InboundCheck, 'loadLastRefusal' | 'poll'>;
   /** Called after a workspace was connected. Neither this nor `checkChannels` may throw. */

@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { createCache } from '../../base/ledger/cache';
 import type { Clock, Store } from '../../base/ports';
 import type { SlackTeamId } from '../../base/shared/brand';
+import { TransientError } from '../../base/shared/errors';
 import { textKey } from '../../base/shared/names';
 import type { SlackClient } from '../../clients/slack/client';
 import { type FoundChannel, foundChannelSchema, toFoundChannel } from './channels';
@@ -10,13 +11,15 @@ const MAX_FOUND = 20;
 /** Slack allows about twenty pages a minute. */
 const MAX_PAGES = 10;
 const CACHED_MS = 5 * 60_000;
+/** Less time than an invitation takes, and enough to stay within Slack's twenty calls a minute. */
+const OWN_CACHED_MS = 3_000;
 const cachedPage = z.object({ channels: z.array(foundChannelSchema), isLast: z.boolean() });
 
 type Page = { readonly channels: readonly FoundChannel[]; readonly isLast: boolean };
 type Workspace = {
   store: Pick<Store, 'getMany' | 'setMany'>;
   clock: Clock;
-  client: Pick<SlackClient, 'fetchChannel' | 'listChannels'>;
+  client: Pick<SlackClient, 'fetchChannel' | 'listChannels' | 'listOwnChannels'>;
   team: SlackTeamId;
 };
 
@@ -31,9 +34,14 @@ export async function searchChannels(
   const id = CHANNEL_ID.exec(text.trim())?.[1];
   const byId = id === undefined ? undefined : await workspace.client.fetchChannel(id);
   if (byId !== undefined) return { channels: toFoundChannel(byId), complete: true };
-  const pages = (await loadCachedPages(workspace)) ?? (await fetchAndCachePages(workspace));
+  const cachedPages = await loadCachedPages(workspace);
+  const pages = cachedPages ?? (await fetchAndCachePages(workspace));
   const wanted = textKey(text).replace(/^#/, '');
-  const channels = pages.flatMap((page) => page.channels);
+  const listed = pages.flatMap((page) => page.channels);
+  // Baton may have been invited to the channel since the list was cached.
+  const mayBeNew = cachedPages !== undefined && !listed.some(({ name }) => textKey(name) === wanted);
+  const own = mayBeNew ? await fetchOwnChannels(workspace) : [];
+  const channels = [...new Map([...listed, ...own].map((channel) => [channel.id, channel])).values()];
   const matches = channels.filter(({ name }) => textKey(name).includes(wanted));
   const prefixMatches = matches.filter(({ name }) => textKey(name).startsWith(wanted));
   const otherMatches = matches.filter(({ name }) => !textKey(name).startsWith(wanted));
@@ -49,6 +57,21 @@ const keysOf = (team: SlackTeamId) => Array.from({ length: MAX_PAGES }, (_, page
 
 /** Pages from Slack are cached for a few minutes, so that each keystroke doesn't load them again. */
 const cacheOf = (workspace: Workspace) => createCache<Page>(workspace, cachedPage, CACHED_MS);
+
+/** Returns none while Slack is busy, because the cached list answers most searches. */
+async function fetchOwnChannels(workspace: Workspace): Promise<readonly FoundChannel[]> {
+  async function fetchPage(): Promise<Page> {
+    const { items, cursor } = await workspace.client.listOwnChannels();
+    return { channels: items.flatMap(toFoundChannel), isLast: cursor === undefined };
+  }
+  try {
+    return (await cacheOf(workspace).getOrLoad(`slack-channels:${workspace.team}:own`, fetchPage, OWN_CACHED_MS))
+      .channels;
+  } catch (error) {
+    if (error instanceof TransientError) return [];
+    throw error;
+  }
+}
 
 async function loadCachedPages(workspace: Workspace): Promise<readonly Page[] | undefined> {
   const pages: Page[] = [];

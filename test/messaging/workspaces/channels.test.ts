@@ -14,13 +14,15 @@ function givenChannels(scopes: readonly string[] = SCOPES, more: readonly string
     { id: 'CPRE', name: 'pre-releases', members: [] },
     { id: 'COLD', name: 'releases-old', members: [], archived: true },
     { id: 'CREL', name: 'releases-eu', members: [] },
+    { id: 'CHID', name: 'pre', members: [base.members[0]?.userId ?? ''], private: true },
     ...more.map((name, n) => ({ id: `CM${n}`, name, members: [] })),
   ];
   const twin = givenTwin({ workspaces: [{ ...base, channels }] });
   const client = twin.clientOf({ botToken: 'xoxb-1' });
   const store = createMemoryStore({ clock: twin.clock });
   const search = (text: string) => searchChannels({ store, clock: twin.clock, client, team: team('T1') }, text);
-  return { ...twin, search };
+  const invite = () => twin.slack.invite({ team: 'T1', channel: 'CHID', user: base.members[0]?.userId ?? '' });
+  return { ...twin, search, invite };
 }
 
 it('lists channels first if their name starts with the query', async () => {
@@ -47,6 +49,27 @@ it('caches the channel list for five minutes', async () => {
   await search('abcd');
 
   expect([once, slack.counts()['conversations.list']]).toEqual([1, 2]);
+});
+
+it('finds a private channel in the next search after an invitation', async () => {
+  const { search, invite, clock } = givenChannels();
+  const names = async () => (await search('pre')).channels.map(({ name }) => name);
+  expect([await names(), await names()]).toEqual([['pre-releases'], ['pre-releases']]);
+
+  invite();
+  clock.advance(3_000);
+
+  expect(await names()).toEqual(['pre', 'pre-releases']);
+});
+
+it('looks for invitations once in three seconds, and not for a name that it knows', async () => {
+  const { search, slack, clock } = givenChannels();
+
+  for (const text of ['a', 'ab', 'abc']) await search(text);
+  clock.advance(3_000);
+  await search('releases');
+
+  expect(slack.counts()['users.conversations']).toBe(1);
 });
 
 it.each([

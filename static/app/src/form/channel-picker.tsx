@@ -18,18 +18,24 @@ export type ChannelPickerProps = FieldProps & {
   api?: Api;
   teamId: string;
   isBusy?: boolean;
+  /** Set for someone whose search leaves out private channels. */
+  isPublicOnly?: boolean;
   chosen: PickedChannel | undefined;
   onChange: (channel: PickedChannel | undefined) => void;
 };
 
-/** Slack limits searches per minute, so a search waits for a longer pause in typing. */
-const PAUSE_MS = 500;
+/**
+ * Slack limits searches per minute, so a search waits for a longer pause in typing. The same text is searched again,
+ * because Baton may have been invited since.
+ */
+const TIMING = { pauseMs: 500, staleMs: 0 };
 
 /** Finds a channel in one workspace by name, ID or link. */
 export function ChannelPicker({
   api = 'slack',
   teamId,
   isBusy,
+  isPublicOnly,
   chosen,
   onChange,
   hint,
@@ -38,6 +44,7 @@ export function ChannelPicker({
 }: ChannelPickerProps): ReactElement {
   const [failure, setFailure] = useState<string>();
   const [isCut, setCut] = useState(false);
+  const noMatch = isPublicOnly ? texts.noPublicMatch : texts.noMatch;
 
   async function search(query: string): Promise<Option[]> {
     const answer = await load([`${api}/channels`, teamId, query], () => ask(`${api}/channels`, { teamId, query }));
@@ -57,10 +64,10 @@ export function ChannelPicker({
           isLoading={isBusy}
           isInvalid={error !== undefined}
           placeholder={texts.placeholder}
-          noOptionsMessage={({ inputValue }) => (inputValue === '' ? texts.typeName : texts.noMatch)}
+          noOptionsMessage={({ inputValue }) => (inputValue === '' ? texts.typeName : noMatch)}
           search={search}
           suggested={[]}
-          pauseMs={PAUSE_MS}
+          timing={TIMING}
           value={chosen === undefined ? null : toOption(chosen)}
           onChange={(option) => onChange(option?.channel)}
         />

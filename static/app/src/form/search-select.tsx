@@ -1,7 +1,7 @@
 import { CreatableSelect, type SelectProps } from '@atlaskit/select';
 import { type ReactElement, useId } from 'react';
 import type { Option } from '../ui/field';
-import { useTypedSearch } from '../ui/use-typed-search';
+import { type SearchTiming, useTypedSearch } from '../ui/use-typed-search';
 import { type TypedSearch, useUnchosenText } from '../ui/use-unchosen-text';
 
 type PassedProps =
@@ -25,7 +25,7 @@ type Props<O, IsMulti extends boolean> = Pick<SelectProps<O, IsMulti>, PassedPro
   suggested?: readonly O[];
   /** Adds to or filters what was found, by something that can change while the results stay cached. */
   toOffered?: (found: readonly O[], text: string) => readonly O[];
-  pauseMs?: number;
+  timing?: SearchTiming;
   typed?: TypedSearch;
   /** Offers the typed text as an option. */
   creates?: { isValidNewOption: (text: string) => boolean; formatCreateLabel: (text: string) => string };
@@ -37,10 +37,10 @@ type Props<O, IsMulti extends boolean> = Pick<SelectProps<O, IsMulti>, PassedPro
 export function SearchSelect<O extends Option, IsMulti extends boolean = false>(
   props: Props<O, IsMulti>,
 ): ReactElement {
-  const { search, suggested, toOffered = (all) => all, pauseMs, typed, creates, isNavigation, ...select } = props;
+  const { search, suggested, toOffered = (all) => all, timing, typed, creates, isNavigation, ...select } = props;
   const { text, frameProps, selectProps, problem } = useUnchosenText({ typed, isNavigation });
   const given = text === '' ? suggested : undefined;
-  const { found = given, isError } = useTypedSearch(useId(), given ? undefined : text, search, pauseMs);
+  const { found = given, isError } = useTypedSearch(useId(), given ? undefined : text, search, timing);
 
   return (
     <div {...frameProps}>

@@ -46,7 +46,10 @@ export const formTexts = {
   channel: {
     placeholder: 'Type a name, or paste the channel’s link',
     typeName: 'Type a name',
-    noMatch: 'No channel found',
+    noMatch:
+      'No channel found. If it’s private or new, type /invite @Baton there, and search again. Archived channels aren’t listed.',
+    noPublicMatch: 'No channel found. Only a Jira admin can choose a private channel. Archived channels aren’t listed.',
+    confirmNamed: (name: string) => `Confirm #${name}`,
     confirm: 'Use this channel',
     shared: 'People from other companies are in this channel.',
     notConfirmed: 'Couldn’t confirm the channel',

@@ -126,6 +126,7 @@ function PoolChannel({ part, workspaces, isAdmin }: ChannelProps): ReactElement 
         api="pools"
         id={id}
         teamId={teamId}
+        isPublicOnly={!isAdmin}
         label={texts.channel}
         hint={isAdmin ? texts.channelHint : texts.unconfirmedHint}
         error={error}
