@@ -44,3 +44,22 @@ it('says what a file names that this site lacks, and doesn’t save it unchanged
   const names = accepted(await storyOf(sandbox).admin('definitions/list')).map(({ name }) => name);
   expect(names).not.toContain('Order');
 });
+
+it('confirms the channel of an imported definition with one click, in every place that uses it', async () => {
+  const { page, sandbox } = opened;
+  const delivery = { mode: 'channel', channel: { id: 'C0SHOPFLR', name: 'shop-floor' } };
+  const file = { name: 'Floor plan', steps: [step(['ben'], { delivery })], terms: { delivery } };
+  const buffer = Buffer.from(JSON.stringify(file));
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/approvals/new`);
+  await page.getByText('Import a file').click();
+  await page.getByLabel('File (JSON)').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer });
+  await press(page, 'Save');
+  await page.getByText('Fix 2 problems').waitFor();
+
+  await press(page, 'Confirm #shop-floor');
+
+  await page.getByText(/Fix \d problem/).waitFor({ state: 'detached' });
+  await press(page, 'Save');
+  const names = async () => accepted(await storyOf(sandbox).admin('definitions/list')).map(({ name }) => name);
+  await expect.poll(names, { timeout: 20_000 }).toContain('Floor plan');
+});

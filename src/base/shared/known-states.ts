@@ -18,6 +18,9 @@ import {
 export const CONNECT_CONFLUENCE =
   'Baton isn’t connected to Confluence. A site admin can connect it at admin.atlassian.com: open this site’s Connected apps, select Baton, then Connections.';
 
+/** Begins the fault of a channel that an admin has yet to confirm. The rest of it says who could read titles there. */
+export const MUST_BE_CONFIRMED = 'must be confirmed';
+
 export const STALE_CURSOR = 'This list is out of date. Reload the page.';
 
 export const UPGRADE_NEEDED =

@@ -1,5 +1,6 @@
 import type { AccountId } from '../../base/shared/brand';
 import { PermanentError } from '../../base/shared/errors';
+import { MUST_BE_CONFIRMED } from '../../base/shared/known-states';
 import { inParallel } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { SlackClient } from '../../clients/slack/client';
@@ -70,7 +71,7 @@ export function createDeliveryTargets({ connections, clientOf }: Deps) {
     if (wanted === undefined) return err(channelMissingText(name));
     const verdict = await runCheck(check, connection, wanted.id);
     if (verdict.ok && isUnconfirmed(connection, verdict.channel)) {
-      return err(`must be confirmed: ${sharedText(verdict.channel.name)} Choose it again to confirm`);
+      return err(`${MUST_BE_CONFIRMED}: ${sharedText(verdict.channel.name)} Choose it again to confirm`);
     }
     if (verdict.ok) return ok({ id: verdict.channel.id, name: verdict.channel.name });
     const defaultChannelNote = channel === undefined ? `the default channel of ${name}, #${wanted.name}, fails: ` : '';
@@ -104,7 +105,7 @@ export function createDeliveryTargets({ connections, clientOf }: Deps) {
     const found = await inspect(delivery);
     if (!found.ok || (await findUnconfirmedChannel(delivery)) === undefined) return found;
     const readers = `everyone in #${found.value.channel?.name} can read the titles of work items and pages there`;
-    return err({ at: 'channel', problem: `must be confirmed: ${readers}. Choose it again to confirm` });
+    return err({ at: 'channel', problem: `${MUST_BE_CONFIRMED}: ${readers}` });
   }
 
   async function confirm(delivery: Delivery, by: AccountId): Promise<void> {

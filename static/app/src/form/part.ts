@@ -9,7 +9,14 @@ const texts = formTexts.fields;
 export type PartFaults = readonly Fault[];
 
 /** A location in the form. `path` has the same format as a fault's `field`. In a read-only form, no setting opens. */
-export type FormLocation = { path: string; faults: PartFaults; people: PeopleNames; isReadOnly?: true };
+export type FormLocation = {
+  path: string;
+  faults: PartFaults;
+  people: PeopleNames;
+  isReadOnly?: true;
+  /** Drops the faults with this problem, once it was fixed outside the form. */
+  dropProblem?: (problem: string) => void;
+};
 /**
  * A value in the form, with its location and its setter. Every field takes a part, so all changes go to the same draft.
  */

@@ -41,7 +41,7 @@ export function DefinitionForm({ editor }: { editor: EditorState }): ReactElemen
 }
 
 function Sentences({ editor }: { editor: EditorState }): ReactElement {
-  const { form, setForm } = editor;
+  const { form, setForm, dropProblem } = editor;
   const people = usePeople(peopleIn(form));
   const { deactivated = [] } = useSource();
   // An open form, such as for a new definition's name, doesn't wait.
@@ -49,7 +49,7 @@ function Sentences({ editor }: { editor: EditorState }): ReactElement {
   if (!isReady) return <Loading what={texts.what} />;
 
   const faults = [...editor.faults, ...deactivatedFaults(form, deactivated, people)];
-  const part: FormPart<Form> = { path: '', value: form, faults, people, onChange: setForm };
+  const part: FormPart<Form> = { path: '', value: form, faults, people, dropProblem, onChange: setForm };
   return (
     <>
       <Sentence faults={faults} parts={[]} others={[nameSetting(part)]} />

@@ -4,7 +4,7 @@ import type { ReactElement } from 'react';
 import type { ConnectionView, SlackView } from '../../../../../src/app/contract';
 import { query, useAnswer } from '../../api';
 import { bind, PartProblem } from '../../form/fields';
-import { type FormPart, member, problemAt } from '../../form/part';
+import { type FormPart, member } from '../../form/part';
 import { useSource } from '../../form/source';
 import { useNavigation } from '../../frame/navigation';
 import { type OptionalSetting, optional } from '../../sentence/setting';
@@ -13,7 +13,7 @@ import { spaceDefinitionTexts } from '../../texts/space-definitions';
 import { Answered } from '../../ui/feedback';
 import { SelectField } from '../../ui/field';
 import { DeliveryModeField } from '../slack-setup/behavior';
-import { ChannelField } from '../slack-setup/channel-field';
+import { FormChannelField } from '../slack-setup/channel-field';
 import { type DeliveryForm, newDelivery, withChannel, withMode, withWorkspace } from './form';
 import { SpaceDeliveryFields } from './space-delivery';
 import { deliveryWords } from './words';
@@ -101,7 +101,7 @@ function NotConnected({ part }: { part: FormPart<DeliveryForm> }): ReactElement 
 type ChannelProps = { part: FormPart<DeliveryForm>; connection: ConnectionView };
 
 function Channel({ part, connection: { teamId, name, defaultChannel } }: ChannelProps): ReactElement {
-  const { value, path, faults, onChange } = part;
+  const { value, onChange } = part;
   const { channel } = value;
   const defaultHint =
     defaultChannel === undefined
@@ -109,12 +109,11 @@ function Channel({ part, connection: { teamId, name, defaultChannel } }: Channel
       : texts.defaultChannel(defaultChannel.name, name);
   return (
     <>
-      <ChannelField
-        id={`${path}.channel`}
+      <FormChannelField
+        at={member(part, 'channel')}
         teamId={teamId}
         label={texts.channel}
         hint={channel === undefined ? defaultHint : texts.readers}
-        error={problemAt(faults, `${path}.channel`, { deep: true })}
         chosen={channel}
         onChange={(next) => onChange(withChannel(value, teamId, next))}
       />

@@ -22,6 +22,7 @@ export type EditorState = Opening & {
   isBroken: boolean;
   isUnsaved: boolean;
   setFaults(faults: PartFaults): void;
+  dropProblem(problem: string): void;
   setDraft(draft: EditorDraft): void;
   setForm(form: Form): void;
   setJson(json: string): void;
@@ -52,6 +53,8 @@ export function useEditor(base: Form, isNew: boolean, blanks: readonly BlankView
     isUnsaved: text?.broken !== undefined || !isSame(base, draft.form),
     json: text?.json ?? writeJson(draft.form),
     setFaults: (found: PartFaults) => setState((present) => ({ ...present, faults: found })),
+    dropProblem: (fixed: string) =>
+      setState((present) => ({ ...present, faults: present.faults.filter(({ problem }) => problem !== fixed) })),
     setDraft: (next: EditorDraft) => setDraft(next),
     setForm: (form: Form) => setDraft(withForm(draft, withCopies(draft.form, form, blanks))),
     setJson(json: string) {

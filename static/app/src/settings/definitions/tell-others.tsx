@@ -10,7 +10,7 @@ import { spaceDefinitionTexts } from '../../texts/space-definitions';
 import { tellTexts as texts } from '../../texts/tell-others';
 import { Answered } from '../../ui/feedback';
 import { SelectField } from '../../ui/field';
-import { ChannelField } from '../slack-setup/channel-field';
+import { FormChannelField } from '../slack-setup/channel-field';
 import { ChannelStatus } from './delivery';
 import type { TermsForm } from './form';
 import { listerFor } from './words';
@@ -50,12 +50,11 @@ const SiteToldChannel = ({ part, teamId }: ChannelProps): ReactElement => (
       if (workspace === undefined) return <WithoutWorkspace part={part} />;
       return (
         <>
-          <ChannelField
-            id={part.path}
+          <FormChannelField
+            at={part}
             teamId={workspace.teamId}
             label={connections.length > 1 ? texts.channelIn(workspace.name) : texts.channel}
             hint={texts.channelHint}
-            error={problemAt(part.faults, part.path, { deep: true })}
             chosen={part.value}
             onChange={part.onChange}
           />
