@@ -54,6 +54,8 @@ it('names the special cases that follow and those that don’t when a request is
   await message.fill('Please have a look.');
 
   await hint.waitFor();
+  for (const name of ['Edit “To a delegate”', 'Edit “In a channel”'])
+    await page.getByRole('button', { name }).waitFor();
 });
 
 it('stops saying how long an approval is valid once it is outdated', async () => {

@@ -34,6 +34,9 @@ export const templatesTexts = {
     specialCases,
     defaultCases: (names: readonly string[]): string =>
       `These special cases still have the default text: ${names.join(', ')}. Open them from the menu beside the title.`,
+    otherReaders: 'Some readers still get the default text',
+    otherReadersHint: 'Their messages say something that this one doesn’t. Save this text, then edit theirs.',
+    editCase: (name: string): string => `Edit “${name}”`,
     followedBy: (name: string): string => `“${name}” uses this text too, until you edit it.`,
     follows: (name: string): string => `This message uses the text of “${name}” until you edit it.`,
     noOwnText: 'No text of its own',

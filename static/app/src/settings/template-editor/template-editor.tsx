@@ -230,11 +230,34 @@ function DefaultCases({
     (each) =>
       parent === template && !each.isEndState && !following.includes(each) && !followedBy(each, all, isConfluence),
   );
+  const forOtherReaders = others.filter(({ reader }) => reader !== template.reader);
+  const rest = others.filter((each) => !forOtherReaders.includes(each));
   const sentences = [
     ...following.map(({ name }) => texts.followedBy(name)),
-    ...(others.length === 0 ? [] : [texts.defaultCases(others.map(({ name }) => name))]),
+    ...(rest.length === 0 ? [] : [texts.defaultCases(rest.map(({ name }) => name))]),
   ];
-  return sentences.length > 0 && <SectionMessage>{sentences.join(' ')}</SectionMessage>;
+  if (forOtherReaders.length === 0)
+    return sentences.length > 0 && <SectionMessage>{sentences.join(' ')}</SectionMessage>;
+  return (
+    <SectionMessage appearance="warning" title={texts.otherReaders}>
+      <p>{texts.otherReadersHint}</p>
+      <CaseButtons cases={forOtherReaders} product={product} />
+      {sentences.length > 0 && <p>{sentences.join(' ')}</p>}
+    </SectionMessage>
+  );
+}
+
+function CaseButtons({ cases, product }: { cases: readonly TemplateView[] } & Pick<Props, 'product'>): ReactElement {
+  const { route, goTo } = useNavigation();
+  return (
+    <div className="actions">
+      {cases.map(({ id, name }) => (
+        <Button key={id} onClick={() => goTo(addressOf(route, id, product))}>
+          {texts.editCase(name)}
+        </Button>
+      ))}
+    </div>
+  );
 }
 
 const TestResults = ({ answer }: { answer: Answer<readonly TestResult[]> | undefined }): ReactNode =>
