@@ -10,11 +10,15 @@ const opened = pageForEach({
 
 it('exports a site and imports the file into a new one by keyboard, replacing a missing person', async () => {
   const { page, sandbox } = opened;
+  accepted(await storyOf(sandbox).admin('retention/save', { days: 10 }));
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/changes/general`);
   const [download] = await Promise.all([page.waitForEvent('download'), activate(page, 'Export setup')]);
   const buffer = Buffer.concat(await (await download.createReadStream()).toArray());
   await sandbox.reinstall();
   sandbox.jira.setActive(PEOPLE.dev.accountId, false);
+  await page.reload();
+  const retention = page.locator('section', { has: page.getByRole('heading', { name: 'Retention' }) }).last();
+  await retention.getByText('30 days').waitFor();
 
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), activate(page, 'Import a file')]);
   await chooser.setFiles({ name: download.suggestedFilename(), mimeType: 'application/json', buffer });
@@ -27,10 +31,13 @@ it('exports a site and imports the file into a new one by keyboard, replacing a 
   await expect.poll(() => page.getByRole('option').allTextContents(), { timeout: 20_000 }).toEqual(['Cleo Dale']);
   await page.keyboard.press('Enter');
   await page.getByText(/until you import\.$/).waitFor();
-  await page.getByText('This import turns on routing in SHOP').waitFor();
-  await activate(page, 'Import 8 items');
+  await page.getByRole('row', { name: /Purchase.*Cleo Dale replaces Dev Ellis/ }).waitFor();
+  await page.getByRole('row', { name: /SHOP.*Turns on/ }).waitFor();
+  await page.getByText('This import turns on deleting notifications after 10 days').waitFor();
+  await activate(page, 'Import 9 items');
 
-  await page.getByText('Imported 8 items.').waitFor();
+  await page.getByText('Imported 9 items.').waitFor();
+  await retention.getByText('10 days').waitFor();
   const story = storyOf(sandbox);
   expect(accepted(await story.admin('definitions/list')).map(({ name }) => name)).not.toContain('Release date');
   const { steps } = await story.start('Purchase');

@@ -4,19 +4,21 @@ import { type DefinitionId, toDefinitionId } from '../../base/shared/brand';
 import { isSameName } from '../../base/shared/names';
 import { parseOrThrow } from '../../base/shared/parse';
 import { channelNote } from '../../features/site-file/references';
-import { type Section, unwrapAnswer } from '../../features/site-file/section';
+import { swapIds } from '../../features/site-file/replace-people';
+import { isSameValue, type Section, turnsOnIf, unwrapAnswer } from '../../features/site-file/section';
 import { settingSection } from '../../features/site-file/setting-section';
 import { withoutIds } from '../../site/subjects/core/naming';
 import { type Definition, type DefinitionDraft, looksLikeId } from '../core/definition';
 import { mapDefinitionIds } from '../core/definition-ids';
 import { isDirect } from '../core/direct';
 import { type OwningSpace, spaceText } from '../core/owning-space';
+import { wouldHoldTwoSeats } from '../core/steps/substitute';
 import { checkDirectSettings } from '../definition/check/terms';
 import { checkReservedName } from '../definition/check-definition';
 import type { Definitions } from '../definition/definitions';
 import { deliveriesOf } from '../definition/deliveries';
 import { EXTERNAL_NOT_ALLOWED, OUTSIDERS_NOT_ALLOWED } from '../definition/space/check-rights';
-import { completeFile, FILE_MARK, parseDraft } from '../schema/definition-draft';
+import { completeFile, FILE_MARK, parseDraft, readableParts } from '../schema/definition-draft';
 import { type DirectCalls, directInput } from './direct';
 import type { Editing } from './editing';
 import { adaptToSite } from './files/adapt-to-site';
@@ -67,6 +69,13 @@ export const definitionSection = (
       value: { id: stored.id, ...contentOf(stored) },
     })),
 
+  replacePerson(item, swap) {
+    const { steps = [] } = readableParts(completeFile({ ...FILE_MARK, steps: item.value.steps }));
+    // The file's groups have the IDs of another site, so only the people whom it lists are compared.
+    const isConflict = wouldHoldTwoSeats({ steps: steps.filter((step) => step !== undefined) }, swap, []);
+    return isConflict ? undefined : swapIds(item, swap);
+  },
+
   async plan({ name, value: { id: idInFile, space: rawSpace, ...value } }, { caller, references, earlier }) {
     const space = parseOrThrow(spaceInFile, rawSpace, 'space');
     const draft = parseDraft(completeFile({ ...FILE_MARK, ...value, name }));
@@ -101,6 +110,7 @@ export const definitionSection = (
         // `notesOn` has already said who can read titles.
         ...warnings.filter(({ id }) => id !== 'channel').map(({ text }) => text),
       ],
+      turnsOn: listTurnedOn(existing, definition),
       alsoTurnsOn: await references.listChannelsTurnedOn(deliveriesOf(definition)),
       save: () =>
         editing.save(
@@ -111,6 +121,18 @@ export const definitionSection = (
     });
   },
 });
+
+/** A definition that people request does nothing by itself. Another condition or scope can match more than before. */
+function listTurnedOn(existing: Definition | undefined, draft: DefinitionDraft): readonly string[] {
+  const present = existing && contentOf(existing);
+  const { scope, startWhen, terms } = contentOf(draft);
+  const goesLive = (condition: unknown, before: unknown): boolean =>
+    condition !== undefined && !isSameValue([before, present?.scope], [condition, scope]);
+  return [
+    ...turnsOnIf(goesLive(startWhen, present?.startWhen), `automatic starts of “${draft.name}”`),
+    ...turnsOnIf(goesLive(terms.approveWhen, present?.terms.approveWhen), `approving “${draft.name}” by rule`),
+  ];
+}
 
 type IdPlan = { readonly newId?: DefinitionId; readonly notes?: readonly string[] };
 
@@ -149,6 +171,8 @@ export const spacePolicySection = (calls: SpaceDefinitionCalls): Section =>
     get: calls['space-policy/get'],
     save: calls['space-policy/save'],
     note: ({ allowsExternal }) => `The admins of spaces ${allowsExternal ? 'can' : 'can’t'} name external approvers.`,
+    turnsOn: (present, wanted) =>
+      turnsOnIf(wanted.allowsExternal && !present.allowsExternal, 'external approvers in the definitions of spaces'),
   });
 
 const DIRECT_ITEM = 'Direct requests';
@@ -161,9 +185,11 @@ export const directSection = (calls: DirectCalls): Section => ({
     const wanted = await references.resolvePeopleAndFields(parseOrThrow(directInput, value, DIRECT_ITEM));
     const faults = checkDirectSettings(wanted);
     if (faults.length > 0) return refusedFor(faults);
+    const present = unwrapAnswer(await calls['direct/get'](caller, {}));
     return answered({
-      present: unwrapAnswer(await calls['direct/get'](caller, {})),
+      present,
       wanted,
+      turnsOn: turnsOnIf(wanted.isOn && !present.isOn, 'direct requests'),
       notes: [wanted.isOn ? 'Anyone can ask colleagues for approval.' : 'Direct requests are off.'],
       save: () => calls['direct/save'](caller, wanted),
     });

@@ -15,7 +15,7 @@ export const namedEntryOf = ({ people }: PoolDraft, person: AccountId): Entry | 
 
 const draftOf = ({ id: _id, members: _members, ...draft }: Pool): PoolDraft => draft;
 
-export const skillsToPassOn = (pool: Pool, { from, to, skills }: Replacement): readonly string[] => {
+export const skillsToPassOn = (pool: PoolDraft, { from, to, skills }: Replacement): readonly string[] => {
   const successorSkills = pool.people.find(({ id }) => id === to)?.skills ?? [];
   return (
     namedEntryOf(pool, from)?.skills.filter(
@@ -35,10 +35,13 @@ export function withMember(pool: Pool, person: AccountId): PoolDraft {
  * Skills can pass on, because rules may need them. Hours, capacity and share are personal, so they don't. An
  * existing member isn't added twice.
  */
-export function withReplacedMember(pool: Pool, replacement: Replacement): PoolDraft {
+export const withReplacedMember = (pool: Pool, replacement: Replacement): PoolDraft =>
+  replaceInDraft(draftOf(pool), replacement);
+
+export function replaceInDraft(pool: PoolDraft, replacement: Replacement): PoolDraft {
   const { from, to } = replacement;
   const lead = pool.lead === from ? to : pool.lead;
-  if (namedEntryOf(pool, from) === undefined) return { ...draftOf(pool), lead };
+  if (namedEntryOf(pool, from) === undefined) return { ...pool, lead };
 
   const successorEntry = pool.people.find(({ id }) => id === to);
   const skills = [...(successorEntry?.skills ?? []), ...skillsToPassOn(pool, replacement)];
@@ -46,5 +49,5 @@ export function withReplacedMember(pool: Pool, replacement: Replacement): PoolDr
   // A successor who is already listed keeps their position. A new one takes the position of the person who leaves.
   const remaining = successorEntry === undefined ? pool.people : pool.people.filter(({ id }) => id !== from);
   const people = remaining.map((person) => (person.id === from || person === successorEntry ? entry : person));
-  return { ...draftOf(pool), lead, people };
+  return { ...pool, lead, people };
 }

@@ -3,12 +3,13 @@ import { type Answer, answered, refused, refusedFor } from '../../base/shared/an
 import { isSameName } from '../../base/shared/names';
 import { parseOrThrow } from '../../base/shared/parse';
 import type { References } from '../../features/site-file/references';
-import type { Section } from '../../features/site-file/section';
+import { type Section, turnsOnIf } from '../../features/site-file/section';
 import type { SwitchPosition } from '../core/codes';
+import { replaceInDraft } from '../core/replace-member';
 import { type PoolDraft, poolDraft } from '../schema/pool-schema';
 import type { SettingsDeps } from './deps';
 import type { PoolCalls } from './pools';
-import { ifTurnedOn, POOL, POSITION_TEXTS, switchShape } from './site-file';
+import { POOL, POSITION_TEXTS, switchShape } from './site-file';
 import type { SwitchCalls } from './switches';
 import { HIDDEN, spaceName } from './tables';
 
@@ -63,6 +64,11 @@ export const poolSection = (
     }));
   },
 
+  replacePerson({ name, value }, swap) {
+    const { data: pool } = exportedPool.safeParse({ ...value, name });
+    return pool === undefined ? value : replaceInDraft(pool, swap);
+  },
+
   async plan({ name, value }, { caller, references }) {
     const { position: positionInFile, space, ...draft } = parseOrThrow(exportedPool, { ...value, name }, 'pool');
     const pool = await adaptPool(draft, references);
@@ -79,7 +85,7 @@ export const poolSection = (
       present: present && { ...contentOf(present.pool), position: before },
       wanted: { ...contentOf(pool), position },
       notes: [...poolNotes(space, before, position), ...checked.value.warnings.map(({ text }) => text)],
-      turnsOn: ifTurnedOn(`the pool ${name}`, before, position),
+      turnsOn: position === 'on' ? listTurnedOn(pool, present?.pool, before) : [],
       async save() {
         const saved = await calls['pools/save'](caller, {
           id,
@@ -110,6 +116,16 @@ async function findInSpace(
   const listed = (await pools.list()).find((each) => isSameName(each.name, name));
   return listed !== undefined && listed.space !== owner?.id ? OWNED_ELSEWHERE : answered(listed ?? {});
 }
+
+/** For a pool that will be on. `present` is undefined if it is new. */
+const listTurnedOn = (
+  { name, channel }: PoolDraft,
+  present: PoolDraft | undefined,
+  before: SwitchPosition,
+): readonly string[] => [
+  ...turnsOnIf(present === undefined || before !== 'on', `the pool ${name}`),
+  ...turnsOnIf(channel !== undefined && channel.id !== present?.channel?.id, `offers in #${channel?.name}`),
+];
 
 const poolNotes = (space: string | undefined, before: SwitchPosition, after: SwitchPosition): readonly string[] => [
   ...(space === undefined ? [] : [`Only ${space} can use the pool, and its admins can change it.`]),

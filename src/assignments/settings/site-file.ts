@@ -20,8 +20,3 @@ export const POSITION_TEXTS: Record<SwitchPosition, string> = {
 
 /** If a file has no position, existing switches stay unchanged, and only new ones default to on. */
 export const switchShape = { position: z.optional(z.enum(POSITIONS)) };
-export const ifTurnedOn = (
-  what: string,
-  before: SwitchPosition | undefined,
-  after: SwitchPosition,
-): string | undefined => (after === 'on' && before !== 'on' ? what : undefined);

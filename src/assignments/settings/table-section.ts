@@ -8,7 +8,7 @@ import { inParallel } from '../../base/shared/parallel';
 import { parseOrThrow } from '../../base/shared/parse';
 import type { ApprovalFacts } from '../../features/approval-facts';
 import type { ItemName } from '../../features/site-file/file-schema';
-import { isImportedEarlier, type Section } from '../../features/site-file/section';
+import { isImportedEarlier, isSameValue, type Section, turnsOnIf } from '../../features/site-file/section';
 import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
 import { definitionsIn, mapDefinitions } from '../../site/subjects/core/approval-fact';
 import { idsNamed, withoutIds } from '../../site/subjects/core/naming';
@@ -26,7 +26,7 @@ import { type RoutedSpace, type TableDraft, tableDraft } from '../schema/table-s
 import type { Schedules } from '../store/schedules';
 import { findNewChannelWarnings } from './channel-notes';
 import type { SettingsCaller } from './deps';
-import { ifTurnedOn, MAX_CONCURRENT, POOL, POSITION_TEXTS, SCHEDULE, SHIFTS, switchShape } from './site-file';
+import { MAX_CONCURRENT, POOL, POSITION_TEXTS, SCHEDULE, SHIFTS, switchShape } from './site-file';
 import { refreshUnlessDown, type TableCalls } from './tables';
 
 /** Exports and imports routing rules. `site-file.ts` explains the terms. */
@@ -103,10 +103,14 @@ export const tableSection = (
       ...unscheduled.map((pool) => `${pool} needs an on-call schedule. Add one under Pools.`),
       ...new Set(newChannels.map(({ text }) => text)),
     ];
-    const turnsOn = ifTurnedOn(`routing in ${space}`, before, position);
+    const turnsOn = position === 'on' ? listTurnedOn(space, before, !isSameValue(rules, table.value.rules)) : [];
     return answered({ present, wanted: { ...table.value, position }, notes, turnsOn, save });
   },
 });
+
+/** For a space in which routing will be on. Other rules can take work that the present ones leave alone. */
+const listTurnedOn = (space: string, before: SwitchPosition | undefined, hasOtherRules: boolean): readonly string[] =>
+  before === 'on' ? turnsOnIf(hasOtherRules, `new routing rules in ${space}`) : [`routing in ${space}`];
 
 /**
  * Statuses and renamed values take calls for each space. Once the time is up, statuses come from the site's list, and

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { TRUSTS } from '../../site/people/core/model';
-import type { Section } from '../site-file/section';
+import { type Section, turnsOnIf } from '../site-file/section';
 import { settingSection } from '../site-file/setting-section';
 import type { PeopleCalls } from './calls';
 
@@ -18,4 +18,10 @@ export const trustSection = (calls: PeopleCalls): Section =>
     get: calls['people/settings'],
     save: calls['people/save-settings'],
     note: ({ actTrust }) => TRUST_NOTES[actTrust],
+    // `TRUSTS` runs from the strictest level to the most open.
+    turnsOn: (present, wanted) =>
+      turnsOnIf(
+        TRUSTS.indexOf(wanted.actTrust) > TRUSTS.indexOf(present.actTrust),
+        'deciding from Slack for more people',
+      ),
   });

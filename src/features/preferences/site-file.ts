@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { MECHANISMS } from '../../messaging/core/mechanism';
-import type { Section } from '../site-file/section';
+import { type Section, turnsOnIf } from '../site-file/section';
 import { settingSection } from '../site-file/setting-section';
 import type { MechanismCalls } from './calls';
 
@@ -14,4 +14,6 @@ export const mechanismSection = (calls: MechanismCalls): Section =>
     get: calls['mechanism/get'],
     save: calls['mechanism/save'],
     note: ({ usual }) => `Messages arrive ${MECHANISM_LABELS[usual]}.`,
+    turnsOn: (present, { usual }) =>
+      turnsOnIf(usual !== present.usual && present.usual !== 'both', `messages ${MECHANISM_LABELS[usual]}`),
   });

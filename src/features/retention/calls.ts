@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import type { Host } from '../../base/ports';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { call } from '../call';
-import type { Section } from '../site-file/section';
+import { type Section, turnsOnIf } from '../site-file/section';
 import { settingSection } from '../site-file/setting-section';
 import type { RetentionView } from './contract';
 import { RETENTION_DAYS } from './period';
@@ -41,4 +41,5 @@ export const retentionSection = (calls: ReturnType<typeof createRetentionCalls>)
     get: calls['retention/get'],
     save: calls['retention/save'],
     note: ({ days }) => `Notifications are deleted after ${days} days.`,
+    turnsOn: (present, { days }) => turnsOnIf(days < present.days, `deleting notifications after ${days} days`),
   });

@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod/mini';
 import { type ChangeLogPorts, logChange } from '../../base/ledger/change-log';
 import { type Answer, answered, refused, refusedFor } from '../../base/shared/answer';
@@ -8,19 +7,24 @@ import { call } from '../call';
 import type { ItemView } from './contract';
 import { FILE_MARK, itemName, item as itemSchema, MAX_FILE_BYTES, MAX_ITEMS, type SiteItem } from './file-schema';
 import { addReferenceNames, createReferences, findingsOf, type ReferenceDeps } from './references';
-import type { ImportPlan, Section } from './section';
+import { replacePeople } from './replace-people';
+import { type ImportPlan, isSameValue, type Section } from './section';
 
 /**
  * Exports and imports a site's setup as one file of items, such as definitions, pools, and webhooks. Each kind of item
  * has a `Section`, which reads and saves it. The page parses the file, and previews or imports one item per call.
  */
 
+const shortText = z.string().check(z.maxLength(255));
+const replacement = z.object({ from: shortText, to: shortText, name: shortText });
+
 const itemInput = z.object({
   item: itemSchema,
   earlier: z._default(z.array(itemName).check(z.maxLength(MAX_ITEMS)), []),
+  replacements: z._default(z.array(replacement).check(z.maxLength(MAX_ITEMS)), []),
 });
 
-const UNKNOWN_KIND = refused('This version of Baton doesn’t know this kind of item. Update Baton on this site.');
+const UNKNOWN_KIND = 'This version of Baton doesn’t know this kind of item. Update Baton on this site.';
 const TOO_LARGE = refused(
   `A file can have ${MAX_ITEMS} items and 4 MB, and this site has more. Export definitions and templates on their own pages.`,
 );
@@ -32,18 +36,21 @@ export function createSiteFileCalls(
   /** Works out what importing the item would do. The result has `save` only if the item is new or changed. */
   async function planImport(
     caller: Administrator,
-    { item, earlier }: z.output<typeof itemInput>,
+    { item: inFile, earlier, replacements }: z.output<typeof itemInput>,
   ): Promise<ItemView & Partial<Pick<ImportPlan, 'save'>>> {
+    const section = (await loadSections()).find(({ kind }) => kind === inFile.kind);
+    if (section === undefined) return blocked(UNKNOWN_KIND);
+    const { item, notes: replacementNotes } = replacePeople(inFile, replacements, section);
     const references = createReferences(deps, item);
-    const section = (await loadSections()).find(({ kind }) => kind === item.kind);
-    const plan = (await section?.plan(item, { caller, references, earlier }).catch(toRefusal)) ?? UNKNOWN_KIND;
+    references.notes.push(...replacementNotes);
+    const plan = await section.plan(item, { caller, references, earlier }).catch(toRefusal);
     // While planning, the section has collected in `references` what this site lacks, such as a group or a field.
     const { missing, notes } = findingsOf(references);
     if (missing.length > 0) return { outcome: 'blocked', missing, notes };
     if (!plan.ok) return blocked(plan.error, notes);
-    const { present: onSite, wanted: inFile, notes: effects = [], ...change } = plan.value;
-    if (isSame(onSite, inFile)) return { outcome: 'same', missing, notes };
-    const outcome = onSite === undefined ? 'new' : 'changed';
+    const { present, wanted, notes: effects = [], ...change } = plan.value;
+    if (isSameValue(present, wanted)) return { outcome: 'same', missing, notes };
+    const outcome = present === undefined ? 'new' : 'changed';
     return { outcome, missing, notes: [...new Set([...notes, ...effects])], ...change };
   }
 
@@ -80,8 +87,8 @@ export function createSiteFileCalls(
     'site/import': call({
       access: 'admin',
       input: itemInput,
-      async run({ item }, caller): Promise<Answer<ItemView>> {
-        const { save, ...view } = await planImport(caller, { item, earlier: [] });
+      async run({ item, replacements }, caller): Promise<Answer<ItemView>> {
+        const { save, ...view } = await planImport(caller, { item, replacements, earlier: [] });
         if (save === undefined) return answered(view);
         const saved = await save().catch(toRefusal);
         if (!saved.ok) return answered(blocked(saved.error));
@@ -104,7 +111,3 @@ function toRefusal(error: unknown): Answer<never> {
   if (error instanceof InvalidInputError) return refusedFor(error.issues);
   throw error;
 }
-
-/** Compares as JSON, so that an undefined member equals a missing one. */
-const isSame = (onSite: unknown, inFile: unknown): boolean =>
-  isDeepStrictEqual(JSON.parse(JSON.stringify([onSite])), JSON.parse(JSON.stringify([inFile])));

@@ -9,13 +9,16 @@ export type MissingReference = {
   id?: string;
 };
 
+/** `name` is that of `to`, who takes the places of a person without an active account on this site. */
+export type ImportReplacement = { from: string; to: string; name: string };
+
 export type ItemView = {
   outcome: 'new' | 'changed' | 'same' | 'blocked';
   missing: readonly MissingReference[];
   /** Why the item is blocked, or what the admin should know before importing it. */
   notes: readonly string[];
   /** What importing the item would newly turn on, such as “routing in SHOP”. */
-  turnsOn?: string;
+  turnsOn?: readonly string[];
   /** What gets turned on because the item uses it, such as “posting in #legal” for a definition with that channel. */
   alsoTurnsOn?: readonly string[];
   /** What the item leaves off, such as “posting in #legal”. It cancels that entry in other items' `alsoTurnsOn`. */

@@ -3,17 +3,18 @@ import { type Answer, answered } from '../../base/shared/answer';
 import type { Administrator } from '../../base/shared/brand';
 import { parseOrThrow } from '../../base/shared/parse';
 import type { SiteItem } from './file-schema';
-import { type Section, unwrapAnswer } from './section';
+import { type ItemKind, type Section, unwrapAnswer } from './section';
 
 type Call = (caller: Administrator, payload: unknown) => Promise<Answer<unknown>>;
 
 type Setting<T> = {
-  kind: string;
+  kind: ItemKind;
   name: string;
   schema: z.ZodMiniType<T>;
   get: Call;
   save: Call;
   note: (wanted: T) => string;
+  turnsOn: (present: T, wanted: T) => readonly string[];
 };
 
 /**
@@ -27,6 +28,7 @@ export function settingSection<T extends SiteItem['value']>({
   get,
   save,
   note,
+  turnsOn,
 }: Setting<T>): Section {
   const read = async (caller: Administrator): Promise<T> => schema.parse(unwrapAnswer(await get(caller, {})));
   return {
@@ -34,7 +36,14 @@ export function settingSection<T extends SiteItem['value']>({
     items: async (caller) => [{ name, value: await read(caller) }],
     async plan({ value }, { caller }) {
       const wanted = parseOrThrow(schema, value, name);
-      return answered({ present: await read(caller), wanted, notes: [note(wanted)], save: () => save(caller, wanted) });
+      const present = await read(caller);
+      return answered({
+        present,
+        wanted,
+        notes: [note(wanted)],
+        turnsOn: turnsOn(present, wanted),
+        save: () => save(caller, wanted),
+      });
     },
   };
 }

@@ -5,7 +5,7 @@ import { toSlackTeamId } from '../../base/shared/brand';
 import { parseOrThrow } from '../../base/shared/parse';
 import type { ItemName, SiteItem } from '../site-file/file-schema';
 import { channelNote, postingIn } from '../site-file/references';
-import { type ImportPlan, type PlanContext, type Section, unwrapAnswer } from '../site-file/section';
+import { type ImportPlan, type PlanContext, type Section, turnsOnIf, unwrapAnswer } from '../site-file/section';
 import type { SlackCalls } from './calls';
 import type { ChannelUseView } from './contract';
 
@@ -62,16 +62,6 @@ function importNotes(
   return [`#${channel.name} is ${state}, so people get direct messages instead.`];
 }
 
-function switchEffects(
-  position: ChannelPosition,
-  before: ChannelPosition | undefined,
-  switchName: string,
-): Pick<ImportPlan, 'turnsOn' | 'keepsOff'> {
-  if (position !== 'on') return { keepsOff: switchName };
-  // Nothing is posted in a channel that is still unused. The items that will use it are flagged separately.
-  return before === undefined || before === 'on' ? {} : { turnsOn: switchName };
-}
-
 /** Exports the switches of Slack channels in the given positions. Any position can be imported. */
 export function channelSection(calls: SlackCalls, positions: readonly ChannelPosition[]): Section {
   const loadChannelUses = async (caller: Administrator): Promise<readonly ChannelUseView[]> =>
@@ -93,7 +83,8 @@ export function channelSection(calls: SlackCalls, positions: readonly ChannelPos
       present: positionAtImport(before, position, earlier),
       wanted: position,
       notes: importNotes(position, before, channel),
-      ...switchEffects(position, before, postingIn(channel)),
+      turnsOn: turnsOnIf(isTurningOn, postingIn(channel)),
+      keepsOff: position === 'on' ? undefined : postingIn(channel),
       save: () => calls[CALL_BY_POSITION[position]](caller, { teamId, channel: channel.id }),
     });
   }

@@ -5,7 +5,7 @@ import { parseOrThrow } from '../../base/shared/parse';
 import { canDecideInSlack } from '../../messaging/core/delivery';
 import { requiredSettings, settingsWithDefaults } from '../../messaging/workspaces/settings';
 import { channelNote } from '../site-file/references';
-import { type Section, unwrapAnswer } from '../site-file/section';
+import { type Section, turnsOnIf, unwrapAnswer } from '../site-file/section';
 import type { SlackCalls } from './calls';
 
 // These three settings are required: every exported file has them, and defaulting a missing one could turn the buttons
@@ -33,6 +33,17 @@ function titlesOnlyNotes(present: MessageSettings, imported: MessageSettings): r
   return present.titlesOnly ? ['Titles only stays on. An import never turns it off.'] : [];
 }
 
+function listTurnedOn(present: MessageSettings, wanted: MessageSettings): readonly string[] {
+  const { delivery, channel } = wanted;
+  const asksInNewChannel =
+    delivery !== 'direct' && (present.delivery === 'direct' || present.channel?.id !== channel?.id);
+  return [
+    ...turnsOnIf(canDecideInSlack(wanted) && !canDecideInSlack(present), 'deciding in Slack'),
+    ...turnsOnIf(wanted.commentsInChannels && !present.commentsInChannels, 'approvers’ comments in channels'),
+    ...turnsOnIf(asksInNewChannel, `requests in #${channel?.name}`),
+  ];
+}
+
 /** Exports and imports the message settings and the default workspace's default channel, as part of the site file. */
 export function slackSection(calls: SlackCalls): Section {
   async function read(caller: Administrator): Promise<MessageSettings> {
@@ -54,7 +65,7 @@ export function slackSection(calls: SlackCalls): Section {
         imported.channel && (await references.delivery({ mode: 'channel', channel: imported.channel }));
       const { channel, workspace: teamId } = defaultDelivery ?? {};
       // Without such a channel, the site keeps its default channel, and people get direct messages.
-      const wanted = {
+      const wanted: MessageSettings = {
         ...imported,
         // A file from another site, or one without the setting, must not let content into Slack.
         titlesOnly: present.titlesOnly || imported.titlesOnly,
@@ -72,6 +83,7 @@ export function slackSection(calls: SlackCalls): Section {
         present,
         wanted,
         notes: [...settingNotes(present, imported), ...(channel ? [channelNote(channel)] : [])],
+        turnsOn: listTurnedOn(present, wanted),
         alsoTurnsOn: await references.listChannelsTurnedOn([defaultDelivery]),
         save,
       });

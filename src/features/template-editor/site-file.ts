@@ -21,6 +21,7 @@ export const templateSection = (calls: TemplateCalls): Section => ({
       present: [],
       wanted: changes.value,
       notes: changes.value,
+      turnsOn: [],
       save: () => calls['templates/import'](caller, { json }),
     });
   },

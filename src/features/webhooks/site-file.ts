@@ -48,7 +48,7 @@ export function webhookSection({ store, ids }: Pick<Ports, 'store' | 'ids'>, cal
       }
       const steps = keepsUrl && !lacksPath ? 'resume it' : 'enter its full URL, replace its secret, and resume it';
       const note = `Arrives paused. To send to ${new URL(url).host}, ${steps} under API and webhooks.`;
-      return answered({ present: existing, wanted, notes: [note], save });
+      return answered({ present: existing, wanted, notes: [note], turnsOn: [], save });
     },
   };
 }

@@ -458,7 +458,7 @@ it('says when it turns on routing, and leaves the switches alone if the file has
   const older = await importAll(items.map((item) => ({ ...item, value: { ...item.value, position: undefined } })));
 
   expect(older).toMatchObject([{ outcome: 'same' }, { outcome: 'same' }]);
-  expect((await importAll(items)).map(({ turnsOn }) => turnsOn)).toEqual(['the pool Checkout', 'routing in SHOP']);
+  expect((await importAll(items)).flatMap(({ turnsOn }) => turnsOn)).toEqual(['the pool Checkout', 'routing in SHOP']);
 });
 
 it.each([
@@ -491,7 +491,7 @@ it.each(['slack/stop-channel', 'slack/shadow-channel'] as const)('warns before a
 
   const view = accepted(await story.admin('site/preview', { item }));
 
-  expect(view).toMatchObject({ outcome: 'changed', turnsOn: 'posting in #releases' });
+  expect(view).toMatchObject({ outcome: 'changed', turnsOn: ['posting in #releases'] });
 });
 
 it('flags a definition that would turn on posting in its channel, and the switch that would keep posting off', async () => {

@@ -67,7 +67,7 @@ const namesEscalationTarget = ({ deadline }: StepDefinition, person: AccountId):
  * are the IDs of their groups.
  */
 export function wouldHoldTwoSeats(
-  { steps }: Definition,
+  { steps }: Pick<Definition, 'steps'>,
   { from, to }: Substitution,
   groupsOfTo: readonly string[],
 ): boolean {

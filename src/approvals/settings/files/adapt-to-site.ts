@@ -25,7 +25,8 @@ export async function adaptToSite(
 async function dropAbsentToldPeople(draft: DefinitionDraft, references: References): Promise<DefinitionDraft> {
   const { tell } = draft.terms;
   if (tell?.people === undefined) return draft;
-  const active = await references.keepActiveMembers(tell.people.map((id) => ({ id })));
+  // A replacement may be someone who is told already.
+  const active = await references.keepActiveMembers([...new Set(tell.people)].map((id) => ({ id })));
   return { ...draft, terms: { ...draft.terms, tell: { ...tell, people: active.map(({ id }) => id) } } };
 }
 

@@ -8,7 +8,14 @@ import { parseOrThrow } from '../../../base/shared/parse';
 import { moment } from '../../../base/time/moment-schema';
 import { loadWallClock } from '../../../base/time/wall-clock';
 import type { SiteItem } from '../../../features/site-file/file-schema';
-import type { ImportPlan, PlanContext, Section } from '../../../features/site-file/section';
+import { swapIds } from '../../../features/site-file/replace-people';
+import {
+  type ImportPlan,
+  type PersonSwap,
+  type PlanContext,
+  type Section,
+  turnsOnIf,
+} from '../../../features/site-file/section';
 import type { SchedulePersonCommand } from '../../core/on-call/command';
 import { isSameOverride } from '../../core/on-call/import-overrides';
 import { LIMITS } from '../../core/on-call/limits';
@@ -21,7 +28,7 @@ import type { Pool } from '../../schema/pool-schema';
 import type { Override, Schedule, TimeSpan } from '../../schema/schedule-schema';
 import { SHIFTS } from '../site-file';
 import { checkTimeZone, throwIfAny } from './checks';
-import { findCrew } from './site-file';
+import { findCrew, onCallIn } from './site-file';
 
 /**
  * Exports and imports the dated parts of on-call schedules in the site file, which holds a site's settings. `items`
@@ -99,13 +106,24 @@ const checkOverlaps = (overrides: readonly FileOverride[]): DefinitionFaults =>
     return faultIf(overlaps, path, 'must not overlap another override of the same person');
   });
 
+/** The successor must not be on call twice at once, or cover a shift that they have given away. */
+function replaceInEntries(
+  item: SiteItem,
+  swap: PersonSwap,
+  entries: readonly (FileShift & Pick<FileOverride, 'replaces'>)[] = [],
+): SiteItem['value'] | undefined {
+  const taken = entries.filter(({ person, replaces }) => person === swap.to || replaces === swap.to);
+  const isConflict = entries.some((entry) => entry.person === swap.from && taken.some((each) => overlap(each, entry)));
+  return isConflict ? undefined : swapIds(item, swap);
+}
+
 const pastNotes = (count: number): readonly string[] =>
   count === 0 ? [] : [plural(count, '# is over, and is left out.', '# are over, and are left out.')];
 
 /** A plan that changes nothing, so that an old file can't empty a schedule that has moved on. */
 function emptyPlan({ references }: PlanContext): Answer<ImportPlan> {
   references.notes.push('Nothing in it is still to come.');
-  return answered({ present: null, wanted: null, save: async () => answered(null) });
+  return answered({ present: null, wanted: null, turnsOn: [], save: async () => answered(null) });
 }
 
 /**
@@ -159,6 +177,7 @@ export function shiftSections({ clock, pools, personReferences, changes }: Deps)
           : [plural(vacant.length, '# more shift has nobody.', '# more shifts have nobody.')]),
         ...pastNotes(inFile.length - coming.length),
       ],
+      turnsOn: turnsOnIf(present.length === 0, onCallIn(item)),
       save: () => save(pool, { type: 'import', by: context.caller.accountId, shifts, vacant, timeZone }),
     });
   }
@@ -195,6 +214,7 @@ export function shiftSections({ clock, pools, personReferences, changes }: Deps)
         ...(removed === 0 ? [] : [`Removes ${removed} of yours that the file doesn’t have.`]),
         ...pastNotes(inFile.length - coming.length),
       ],
+      turnsOn: turnsOnIf(present.length === 0, onCallIn(item)),
       save: () => save(pool, { type: 'import-overrides', by: context.caller.accountId, overrides }),
     });
   }
@@ -210,6 +230,7 @@ export function shiftSections({ clock, pools, personReferences, changes }: Deps)
             : undefined;
         }),
       plan: planShifts,
+      replacePerson: (item, swap) => replaceInEntries(item, swap, shiftsFile.safeParse(item.value).data?.shifts),
     },
     {
       kind: 'overrides',
@@ -219,6 +240,7 @@ export function shiftSections({ clock, pools, personReferences, changes }: Deps)
           return overrides.length === 0 ? undefined : { overrides: overrides.map(withIsoTimes) };
         }),
       plan: planOverrides,
+      replacePerson: (item, swap) => replaceInEntries(item, swap, overridesFile.safeParse(item.value).data?.overrides),
     },
   ];
 }

@@ -7,7 +7,8 @@ import { parseOrThrow } from '../../../base/shared/parse';
 import { loadWallClock } from '../../../base/time/wall-clock';
 import { loadZones } from '../../../base/time/zone';
 import type { SiteItem } from '../../../features/site-file/file-schema';
-import { isImportedEarlier, type PlanContext, type Section } from '../../../features/site-file/section';
+import { swapIds } from '../../../features/site-file/replace-people';
+import { isImportedEarlier, type PlanContext, type Section, turnsOnIf } from '../../../features/site-file/section';
 import { continueRotation, lineUpOf } from '../../core/on-call/layer';
 import type { PoolReferences } from '../../definition/person-references';
 import type { Pools } from '../../definition/pools';
@@ -26,6 +27,8 @@ type Deps = {
 };
 
 const NOTE = 'People are told about their shifts.';
+
+export const onCallIn = ({ name }: SiteItem): string => `on-call shifts in ${name}`;
 
 /**
  * Exports (`items`) and imports (`plan`) on-call rotations in the site file, which holds a site's settings. Each item
@@ -71,6 +74,12 @@ export function scheduleSection({ clock, pools, personReferences, changes }: Dep
       return all.flat();
     },
 
+    /** Someone who takes turns already gets no more. The rotation then goes on without the missing person. */
+    replacePerson(item, swap) {
+      const layers = rotationDraft.safeParse(item.value).data?.layers ?? [];
+      return layers.some(({ people }) => people.includes(swap.to)) ? undefined : swapIds(item, swap);
+    },
+
     async plan(item, context) {
       const draft = parseOrThrow(rotationDraft, item.value, 'schedule');
       const named = new Set(draft.layers.flatMap(({ people }) => people));
@@ -83,10 +92,12 @@ export function scheduleSection({ clock, pools, personReferences, changes }: Dep
       const { pool, active } = crew.value;
       const wanted = await restrictTo(active, draft);
       if (wanted === undefined) return refused('The rotation needs at least one person with an active account.');
+      const present = pool && (await loadRotation(pool));
       return answered({
-        present: pool && (await loadRotation(pool)),
+        present,
         wanted,
         notes: [NOTE],
+        turnsOn: turnsOnIf(present === undefined, onCallIn(item)),
         save: async () => calls['schedule/save'](context.caller, { poolId: pool?.id, rotation: await toDraft(wanted) }),
       });
     },

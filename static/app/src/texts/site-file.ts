@@ -6,7 +6,7 @@ export const siteFileTexts = {
   intro:
     'One file holds your approval definitions, templates, pools, on-call schedules, routing rules, switches, webhooks and settings. Another site can start from it.',
   leftOut:
-    'Not in the file: secrets, the paths of webhook URLs, Slack workspaces, the email service, API tokens, linked accounts and history.',
+    'Not in the file: secrets, the paths of webhook URLs, Slack workspaces, the email service, API tokens, linked accounts, contacts and history.',
   title: 'Export or import the setup',
   export: 'Export setup',
   notExported: 'Couldn’t export the setup',

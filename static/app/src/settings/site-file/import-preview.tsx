@@ -13,19 +13,11 @@ import { type Column, Table } from '../../ui/table';
 import { unlessUnfinished } from '../../ui/unfinished';
 import { type ImportRow, isImportable, useRows } from './rows';
 import styles from './site-file.module.css';
+import { listTurnedOn } from './turned-on';
 
 const APPEARANCES = { new: 'new', changed: 'moved', same: 'default', blocked: 'removed', imported: 'success' } as const;
 
 const kindOf = ({ item }: ImportRow): string => texts.kinds.get(item.kind) ?? texts.setting;
-
-/** What gets turned on if this row is imported along with the selected rows. */
-const listChannelsTurnedOn = (
-  { turnsOn, alsoTurnsOn = [] }: ImportRow,
-  chosen: readonly ImportRow[],
-): readonly string[] => [
-  ...(turnsOn === undefined ? [] : [turnsOn]),
-  ...alsoTurnsOn.filter((what) => !chosen.some(({ keepsOff }) => keepsOff === what)),
-];
 
 const columnsFor = (chosen: readonly ImportRow[]): readonly Column<ImportRow>[] => [
   { title: texts.columns.kind, cell: kindOf },
@@ -34,7 +26,7 @@ const columnsFor = (chosen: readonly ImportRow[]): readonly Column<ImportRow>[] 
     cell: (row) => (
       <div className={styles.outcome}>
         <Lozenge appearance={APPEARANCES[row.outcome]}>{texts.outcomes[row.outcome]}</Lozenge>
-        {isImportable(row) && listChannelsTurnedOn(row, chosen).length > 0 ? (
+        {isImportable(row) && listTurnedOn(row, chosen).length > 0 ? (
           <Lozenge appearance="moved">{texts.turnsOnMark}</Lozenge>
         ) : null}
       </div>
@@ -55,7 +47,7 @@ export function ImportPreview({ name, items }: { name: string; items: readonly S
   const isImporting = progress?.of === 'importing';
   useUnsaved(isImporting);
   const chosen = rows.filter((row) => isImportable(row) && !skipped[row.index]);
-  const turnedOn = [...new Set(chosen.flatMap((row) => listChannelsTurnedOn(row, chosen)))];
+  const turnedOn = [...new Set(chosen.flatMap((row) => listTurnedOn(row, chosen)))];
   const absent = new Set([
     ...Object.keys(replacements),
     ...rows.flatMap(({ missing }) => missing.flatMap(({ id }) => id ?? [])),
