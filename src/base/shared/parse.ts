@@ -113,12 +113,18 @@ function toProblem({ message, expected, values, options, minimum, maximum, origi
   const typeWords = typeof expected === 'string' ? entryOf(TYPE_WORDS, expected) : undefined;
   if (typeWords !== undefined) return `must be ${typeWords}`;
   const allowedValues = values ?? options;
-  if (allowedValues?.length === 1) return `must be ${allowedValues[0]}`;
-  if (allowedValues !== undefined) return `must be one of ${allowedValues.join(', ')}`;
+  if (allowedValues !== undefined) return `must be ${toChoices(allowedValues)}`;
   if (minimum === 1 && origin === 'string') return 'must not be empty';
   if (minimum !== undefined) return `must ${withUnit('at least', minimum, origin)}`;
   if (maximum !== undefined) return `must ${withUnit('at most', maximum, origin)}`;
   return format === undefined || format === 'regex' ? 'is not valid' : `is not a valid ${format}`;
+}
+
+/** A single number is called one, because it may have been written in quotes. */
+function toChoices(values: readonly unknown[]): string {
+  const [first] = values;
+  if (values.length !== 1) return `one of ${values.join(', ')}`;
+  return typeof first === 'number' ? `the number ${first}` : String(first);
 }
 
 const UNIT: Readonly<Record<string, string>> = { string: 'characters', array: 'entries' };

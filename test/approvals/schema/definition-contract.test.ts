@@ -104,7 +104,7 @@ describe('a fault', () => {
     ['value', 'must be names and values in { }', 'Change'],
     ['value', 'must be names and values in { }', null],
     ['baton', 'must be approval-definition', { ...exported(), baton: 'rule' }],
-    ['format', 'must be 1', { ...exported(), format: 2 }],
+    ['format', 'must be the number 1', { ...exported(), format: 2 }],
     ['name', 'is missing', { ...draft(), name: undefined }],
     ['colour', 'is not known here', { ...draft(), colour: 'red' }],
     ['steps[1].approvers', 'is not known here', withStep({ approvers: [] })],

@@ -61,7 +61,7 @@ it.each<[z.ZodType, unknown, string]>([
   [z.boolean(), 'yes', 'must be true or false'],
   [z.array(z.string()), 'a', 'must be a list in [ ]'],
   [z.record(z.string(), z.string()), [], 'must be names and values in { }'],
-  [z.literal(1), 2, 'must be 1'],
+  [z.literal(1), '1', 'must be the number 1'],
   [z.email(), 'ada', 'is not a valid email'],
   [z.string().regex(/^a/), 'b', 'is not valid'],
 ])('describes the constraint that a value violates (case %#)', (limited, value, problem) => {
