@@ -77,6 +77,7 @@ const RECOVERIES: Record<string, Recovery | readonly Recovery[]> = {
   'slack/connection/tokens-revoked': 'kept',
   'slack/connection/channel-moved': 'kept',
   'slack/connection/channel-shared': 'kept',
+  'slack/connection/workspace-gone': 'kept',
   'slack/connection/updates-late': { job: 'repair-messages' },
   'slack/connection/search-late-updates': { job: 'repair-messages' },
 };

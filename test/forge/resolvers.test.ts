@@ -182,6 +182,7 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'slack/rename': true,
   'slack/set-default': true,
   'slack/delete': true,
+  'slack/open-requests': true,
   'slack/check': true,
   'slack/check-back': true,
   'slack/channels': true,

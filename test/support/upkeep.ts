@@ -60,7 +60,11 @@ export const upkeepWith = (given: Pick<Deps, 'clock' | 'log' | 'approvals'> & Pa
     delegations: { loadRules: async () => new Map() },
     queue: { push: async () => {}, pushAll: async () => {} },
     loadApprovals: async () => [],
-    people: { trust: { resolveAccount: async () => err('not-linked') }, findDeactivated: async () => [] },
+    people: {
+      trust: { resolveAccount: async () => err('not-linked') },
+      findDeactivated: async () => [],
+      findDisconnected: async () => [],
+    },
     answers: { confirmApplied: async () => {}, reportDelay: async () => {} },
     quota: { lowUntil: async () => undefined, loadLastPause: async () => undefined },
     ...given,

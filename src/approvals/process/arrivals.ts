@@ -1,4 +1,4 @@
-import { type Instant, isExternal, type PersonId } from '../../base/shared/brand';
+import { type Instant, isExternal, type PersonId, type SlackTeamId } from '../../base/shared/brand';
 import { MINUTE_MS } from '../../base/shared/durations';
 import { range } from '../../base/shared/range';
 import {
@@ -22,7 +22,10 @@ import type { StoredApproval } from '../store/store';
 
 export type ArrivalDeps = {
   notifications: Pick<NotificationStore, 'loadAll'>;
-  people: { findDeactivated: (users: readonly SlackPair[]) => Promise<readonly SlackPair[] | undefined> };
+  people: {
+    findDeactivated: (users: readonly SlackPair[]) => Promise<readonly SlackPair[] | undefined>;
+    findDisconnected: (teams: readonly SlackTeamId[]) => Promise<readonly SlackTeamId[]>;
+  };
 };
 
 export async function loadSentMessages(
@@ -31,7 +34,7 @@ export async function loadSentMessages(
   index: number,
 ): Promise<SentMessages> {
   const step = approval.steps[index];
-  if (step?.status !== 'open') return { rows: [], deactivated: [] };
+  if (step?.status !== 'open') return { rows: [], deactivated: [], disconnected: [] };
 
   const possibleMessages = [
     ...range(0, roundOf(step)).map((round) => channelRequestKey({ step: index, round })),
@@ -41,13 +44,16 @@ export async function loadSentMessages(
   // Slack accepts a post to a deactivated user, and the lookup before a post can be a day old.
   const slackUsers = rows.flatMap((row) => slackReaderOf(row) ?? []);
   const deactivated = slackUsers.length === 0 ? [] : await people.findDeactivated(slackUsers);
-  return { rows, deactivated: deactivated ?? [], isSlackDown: deactivated === undefined };
+  // This comes second, because that lookup may be the first call to find a token revoked.
+  const disconnected = await people.findDisconnected(rows.flatMap(({ slack }) => slack?.team ?? []));
+  return { rows, deactivated: deactivated ?? [], disconnected, isSlackDown: deactivated === undefined };
 }
 
-/** A step's messages, and those of their readers who are now deactivated in Slack. */
+/** A step's messages, those of their readers who are now deactivated in Slack, and the workspaces that are gone. */
 export type SentMessages = {
   readonly rows: readonly Notification[];
   readonly deactivated: readonly SlackPair[];
+  readonly disconnected: readonly SlackTeamId[];
   readonly isSlackDown?: boolean;
 };
 
@@ -143,9 +149,14 @@ async function loadUnreachedInStep(load: LoadRows, step: ClosedStep, index: numb
 const isHeldUp = (request: Notification, at: Instant): boolean =>
   at - request.createdAt > USUAL_DELIVERY_MS && request.waitsFor !== 'quiet-hours' && !isLeftToChannel(request);
 
-/** Slack doesn't say since when a user is deactivated, so none of their time there counts. */
-const readableRows = ({ rows, deactivated }: SentMessages): readonly Notification[] =>
+/**
+ * Slack doesn't say since when a user is deactivated, and a token can be revoked unnoticed. So none of the time in that
+ * workspace counts.
+ */
+const readableRows = ({ rows, deactivated, disconnected }: SentMessages): readonly Notification[] =>
   rows.filter((row) => {
+    const isOnlyInSlack = row.kind === 'channel-request' || slackReaderOf(row) !== undefined;
+    if (isOnlyInSlack && disconnected.some((team) => team === row.slack?.team)) return false;
     const reader = slackReaderOf(row);
     return reader === undefined || !deactivated.some((user) => isSamePair(user, reader));
   });

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
-import { type Notification, STATUSES } from '../../messaging/core/model';
+import { arrivalStatusOf, type Notification, STATUSES, type Status } from '../../messaging/core/model';
 import { isAfterSlackFailure, isMissingInSlack } from '../../messaging/core/replay';
 import type { NotificationDetails, RetryOutcome } from '../../messaging/delivery/describe';
 import { recordOfToken } from '../../messaging/delivery/due';
@@ -30,6 +30,8 @@ type Deps = HistorySearchDeps &
   };
 
 const PAGE_SIZE = 50;
+/** After a workspace has gone, many dead rows in a row can be messages that arrived. */
+const MAX_PAGES = 20;
 const MAX_REPLAYED = 100;
 const key = z.string().check(z.refine((text) => recordOfToken(text) !== undefined, 'must name a notification'));
 const listInput = z.object({
@@ -50,6 +52,20 @@ export function createHistoryCalls(deps: Deps) {
   const { resolveScope, findRows, searchPage, canResendAny, countMessages } = createHistorySearch(deps);
   const { buildVisibleRows, buildReplayPreview, buildSlackPreview, loadDetail } = createAdminViews(deps);
 
+  /** Reads on while a page is short because it held messages of which only an update has failed. */
+  async function listByStatus(status: Status | undefined, start: string | undefined) {
+    const rows: Notification[] = [];
+    let cursor = start;
+    for (let pages = 1; pages <= MAX_PAGES; pages += 1) {
+      const page = await deps.notifications.list({ limit: PAGE_SIZE, status, cursor });
+      const kept = page.rows.filter((row) => status !== 'dead' || arrivalStatusOf(row) === 'dead');
+      rows.push(...kept);
+      cursor = page.cursor;
+      if (cursor === undefined || kept.length === page.rows.length || rows.length >= PAGE_SIZE) break;
+    }
+    return { rows, cursor };
+  }
+
   return {
     /** The short rows that Health shows, newest first. */
     'notifications/list': call({
@@ -60,7 +76,7 @@ export function createHistoryCalls(deps: Deps) {
         cursor,
         withoutTitles,
       }): Promise<Answer<{ rows: readonly NotificationView[]; cursor?: string }>> {
-        const page = await deps.notifications.list({ limit: PAGE_SIZE, status, cursor });
+        const page = await listByStatus(status, cursor);
         const details = await hidePageTitles(await engine.describe(page.rows), withoutTitles ? NO_NAMES : names);
         return answered({
           rows: page.rows.map((row) => toNotificationView(row, words, details.get(row.key))),

@@ -3,7 +3,14 @@ import { toPersonId } from '../../base/shared/brand';
 import { isSameName } from '../../base/shared/names';
 import { NEVER } from '../../base/time/instant';
 import { isMessage } from '../../messaging/core/delivery';
-import { type Kind, NOT_ASKED, type Notification, STATUSES, type Status } from '../../messaging/core/model';
+import {
+  arrivalStatusOf,
+  type Kind,
+  NOT_ASKED,
+  type Notification,
+  STATUSES,
+  type Status,
+} from '../../messaging/core/model';
 import type { EngineHistory } from '../../messaging/delivery/describe';
 import type { NotificationFilter } from './contract';
 import { isBypassed, isNotifiedInChannel } from './view';
@@ -58,7 +65,7 @@ const TYPES: Record<Kind, NotificationFilter['type']> = {
 const RESULT_STATUSES: Record<NonNullable<HistoryFilter['result']>, readonly Status[]> = {
   failed: ['dead', 'fallen-back'],
   suppressed: ['suppressed', 'fallen-back'],
-  delivered: ['sent', 'updated'],
+  delivered: ['sent', 'updated', 'dead'],
 };
 
 export const statusesOf = ({ result }: HistoryFilter): readonly Status[] | undefined =>
@@ -67,11 +74,12 @@ export const statusesOf = ({ result }: HistoryFilter): readonly Status[] | undef
 /** Returns a predicate for the parts of a filter that no index covers. A row of an unknown product passes. */
 export const toRowFilter =
   (
-    { type, product, workspace, channel, result, technical = false }: HistoryFilter,
+    { type, product, workspace, channel, status, result, technical = false }: HistoryFilter,
     productOf: EngineHistory['productOf'],
   ) =>
   (row: Notification): boolean =>
-    (technical || !isTechnical(row) || row.progress.status === 'dead') &&
+    (technical || !isTechnical(row) || arrivalStatusOf(row) === 'dead') &&
+    (status === undefined || status === arrivalStatusOf(row)) &&
     (type === undefined || type === typeOf(row)) &&
     (result === undefined || matchesResult(row, result)) &&
     (product === undefined || [product, 'unknown'].includes(productOf(row))) &&
@@ -92,7 +100,9 @@ const typeOf = ({ topic, kind }: Notification): NotificationFilter['type'] =>
  * asked in a channel has no result. Comments, changes, and webhook events don't count as delivered messages.
  */
 function matchesResult(row: Notification, result: HistoryFilter['result']): boolean {
-  if (result === 'delivered') return isMessage(row);
+  const isDelivered = ['sent', 'updated'].includes(arrivalStatusOf(row));
+  if (result === 'delivered') return isDelivered && isMessage(row);
+  if (isDelivered) return false;
   if (row.kind === 'request' && isNotifiedInChannel(row)) return false;
   if (row.progress.status !== 'fallen-back') return true;
   return result === (isBypassed(row) ? 'suppressed' : 'failed');

@@ -3,10 +3,11 @@ import { asSentTo } from '../../clients/slack/remedies';
 import { TOLD_IN_CHANNEL } from '../../messaging/core/channel/membership';
 import { isSlackCode, quoteRefusal } from '../../messaging/core/explanation';
 import { detailsOf } from '../../messaging/core/failures/failure';
-import { isChannelNotice, isShownInSlack, type Notification } from '../../messaging/core/model';
+import { arrivalStatusOf, isChannelNotice, isShownInSlack, type Notification } from '../../messaging/core/model';
 import { startsWithEmail } from '../../messaging/core/next-action';
 import { isSlackFailure } from '../../messaging/core/replay';
 import { mayLackAccess } from '../../messaging/core/stored-access';
+import { WORKSPACE_GONE } from '../../messaging/core/stranded';
 import { waitsForService } from '../../messaging/core/waiting';
 import type { NotificationDetails } from '../../messaging/delivery/describe';
 import type { NoticeView, NotificationView } from './contract';
@@ -140,8 +141,8 @@ const isMailed = (row: Notification): boolean =>
   row.progress.status === 'fallen-back' ||
   ((row.progress.status === 'pending' || row.progress.status === 'dead') && row.progress.fallback !== undefined);
 
-const statusOf = ({ progress, claim }: Notification) =>
-  progress.status === 'pending' && claim !== undefined ? 'sending' : progress.status;
+const statusOf = (row: Notification) =>
+  row.progress.status === 'pending' && row.claim !== undefined ? 'sending' : arrivalStatusOf(row);
 
 const listNote = ({ list }: Notification): string | undefined => list && `Sent in a list of ${list.size}.`;
 
@@ -150,7 +151,7 @@ function withSlackNote(
   { progress, isOwedInSlack, replayed, slack, list }: Notification,
   reason?: string,
 ): string | undefined {
-  if (progress.status !== 'fallen-back' || replayed === undefined) return reason;
+  if (progress.status !== 'fallen-back' || replayed === undefined || progress.reason === WORKSPACE_GONE) return reason;
   if (isOwedInSlack) return `${reason} Baton is now sending it to Slack.`;
   return (slack?.posted ?? list?.posted) === undefined ? reason : `${reason} It was sent to Slack later.`;
 }

@@ -62,6 +62,7 @@ export function createSlackCalls(deps: SlackCallDeps) {
    * invalid.
    */
   async function remove(connection: Connection, by: AccountId): Promise<Answer<SlackView>> {
+    await deps.queueAskingAgain(connection.team);
     await clientOf(connection).revoke().catch(codeOfRefusal);
     return change(by, (secrets) => ok(changes.removeWorkspace(secrets, connection.team)));
   }
@@ -190,6 +191,13 @@ export function createSlackCalls(deps: SlackCallDeps) {
       access: 'admin',
       input: workspace,
       run: ({ teamId: team }, { accountId: by }) => change(by, (secrets) => changes.makeDefault(secrets, team)),
+    }),
+
+    /** Counts the open requests and offers that removing the workspace would send again. */
+    'slack/open-requests': slackCall({
+      access: 'admin',
+      input: workspace,
+      run: ({ teamId: team }) => withConnection(team, async () => answered(await deps.countOpenRequests(team))),
     }),
 
     /** Revokes Baton's access in Slack, then forgets the workspace. */

@@ -56,6 +56,8 @@ export function createSlackSetup(services: Services) {
     selfCheck: createSelfCheck({ clientOf, find: directory.find, reasonText, ids, inboundCheck }),
     inboundCheck,
     connected: workspaceMaintenance.connected,
+    queueAskingAgain: workspaceMaintenance.queueAskingAgain,
+    countOpenRequests: workspaceMaintenance.countOpenRequests,
     async contacts() {
       await services.ownerCheck.checkOwners({ withContacts: true });
       return workspaceMaintenance.contacts();

@@ -4,6 +4,7 @@ import type { AccountId, Instant, SlackTeamId } from '../../base/shared/brand';
 import type { Result } from '../../base/shared/result';
 import type { SlackWeb } from '../../clients/slack/call';
 import type { SlackClient } from '../../clients/slack/client';
+import type { OpenRequestCount } from '../../messaging/bridge/cut-off-requests';
 import type { Connection, Connections } from '../../messaging/workspaces/connections';
 import type { Contacts } from '../../messaging/workspaces/contacts';
 import type { InboundCheck } from '../../messaging/workspaces/inbound-check';
@@ -33,6 +34,8 @@ export type SlackCallDeps = {
   inboundCheck: Pick<InboundCheck, 'loadLastRefusal' | 'poll'>;
   /** Called after a workspace was connected. Neither this nor `checkChannels` may throw. */
   connected: (team: SlackTeamId) => Promise<void>;
+  queueAskingAgain: (team: SlackTeamId) => Promise<void>;
+  countOpenRequests: (team: SlackTeamId) => Promise<OpenRequestCount>;
   /** Finds the channels in use that Baton can't post in. */
   checkChannels: (team: SlackTeamId) => Promise<void>;
   /** Returns the channels in this workspace that the engines' settings use. */

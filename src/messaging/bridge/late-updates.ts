@@ -6,10 +6,11 @@ import { inParallel } from '../../base/shared/parallel';
 import { NEVER } from '../../base/time/instant';
 import type { Notification } from '../core/model';
 import { WHEN_CONNECTED } from '../core/progress';
+import { isLeftStranded, restoreStranded } from '../core/stranded';
 import { loadDueRows, toDeliveryTasks } from '../delivery/due';
 import type { NotificationStore } from '../delivery/store';
 import type { ConnectionEvent } from '../workspaces/events';
-import { slackTask } from './requests/tasks';
+import { connectionTask } from './requests/tasks';
 
 /**
  * A late update is a change to a Slack message that failed while Slack was down, or the workspace was disconnected or
@@ -36,9 +37,9 @@ const MAX_CONCURRENT = 4;
 export async function queueLateUpdates({ store, queue }: LateUpdateDeps, team: SlackTeamId): Promise<void> {
   const { rows, cursor } = await loadDueRows(store, WHEN_CONNECTED, undefined, WHEN_CONNECTED);
   const hasMorePages = cursor !== undefined;
-  if (hasMorePages) return queue.push('commands', toTask({ type: 'search-late-updates', team, from: 0 }));
+  if (hasMorePages) return queue.push('commands', connectionTask({ type: 'search-late-updates', team, from: 0 }));
   if (rows.length > 0)
-    await queue.push('commands', toTask({ type: 'updates-late', team, rows: rows.map(({ key }) => key) }));
+    await queue.push('commands', connectionTask({ type: 'updates-late', team, rows: rows.map(({ key }) => key) }));
 }
 
 /**
@@ -49,18 +50,19 @@ export const searchLateUpdates = (deps: LateUpdateDeps, search: Search): Promise
   runChainStep(deps, { kind: 'late-updates', id: search.team, queuedAt: search.queuedAt }, async () => {
     const { keys, next } = await findNextUpdates(deps, search);
     await resumeUpdates(deps, search.team, keys);
-    if (next === undefined) return undefined;
-    return { task: (queuedAt) => toTask({ ...search, from: next, queuedAt }), pauseSeconds: PAUSE_SECONDS };
+    if (next === undefined && search.isAmongEmailed) return undefined;
+    const rest = next === undefined ? ({ from: 0, isAmongEmailed: true } as const) : { from: next };
+    return { task: (queuedAt) => connectionTask({ ...search, ...rest, queuedAt }), pauseSeconds: PAUSE_SECONDS };
   });
 
 async function findNextUpdates(
   { store, notifications }: LateUpdateDeps,
-  { team, from }: Search,
+  { team, from, isAmongEmailed }: Search,
 ): Promise<{ keys: readonly string[]; next?: Instant }> {
   const failedRows = {
     entity: 'notification',
     index: 'by-status',
-    partition: ['dead'],
+    partition: [isAmongEmailed ? 'fallen-back' : 'dead'],
     range: { from, to: NEVER },
   } as const;
   const keys: string[] = [];
@@ -86,7 +88,9 @@ export async function resumeUpdates(
     const row = await notifications.load(key);
     if (row === undefined || !isLateIn(team, row)) return [];
     await noteStale(row);
-    const due = await notifications.replace({ ...row, retryAt: clock.now() });
+    // Its reader had no way to answer until now, so the time to object begins here.
+    const posted = isLeftStranded(row) ? { ...restoreStranded(row, 'sent'), revealedAt: clock.now() } : row;
+    const due = await notifications.replace({ ...posted, retryAt: clock.now() });
     return due === undefined ? [] : [due];
   });
   await queue.pushAll(
@@ -95,7 +99,5 @@ export async function resumeUpdates(
   );
 }
 
-const isLateIn = (team: SlackTeamId, { retryAt, slack }: Notification): boolean =>
-  retryAt === WHEN_CONNECTED && slack?.team === team;
-
-const toTask = (event: ConnectionEvent) => slackTask.of({ type: 'slack', slack: { type: 'connection', event } });
+const isLateIn = (team: SlackTeamId, row: Notification): boolean =>
+  isLeftStranded(row) ? row.stranded?.slack.team === team : row.retryAt === WHEN_CONNECTED && row.slack?.team === team;

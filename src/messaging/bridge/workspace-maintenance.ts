@@ -21,6 +21,7 @@ import { type ContactDeps, fetchAlertReaders, findContacts, noteVisit, rememberA
 import type { ConnectionEvent } from '../workspaces/events';
 import { createConnectionHealth } from '../workspaces/health';
 import { isUsable } from '../workspaces/model';
+import { askAgain, countOpenRequests, queueAskingAgain } from './cut-off-requests';
 import { type LateUpdateDeps, queueLateUpdates, resumeUpdates, searchLateUpdates } from './late-updates';
 
 type Deps = Omit<AlertDeps, 'outages'> &
@@ -45,6 +46,7 @@ export function createWorkspaceMaintenance(deps: Deps) {
     log,
     connections,
     clientOf: plainClientOf,
+    queueAskingAgain: (team) => queueAskingAgain(deps, team),
     findContactAccounts: () => fetchAlertReaders(contactDeps),
     prepareAlert: (contact, lost) => prepareAlert(contact, lostConnectionAlert(lost)),
   });
@@ -113,6 +115,8 @@ export function createWorkspaceMaintenance(deps: Deps) {
         return resumeUpdates(deps, event.team, event.rows);
       case 'search-late-updates':
         return searchLateUpdates(deps, event);
+      case 'workspace-gone':
+        return askAgain(deps, event);
       case 'channel-moved': {
         await connections.change((present) => {
           const moved = moveChannel(present, event.team, event);
@@ -128,6 +132,8 @@ export function createWorkspaceMaintenance(deps: Deps) {
     ...health,
     checkRefusal,
     connected,
+    queueAskingAgain: (team: SlackTeamId) => queueAskingAgain(deps, team),
+    countOpenRequests: (team: SlackTeamId) => countOpenRequests(deps, team),
     contacts: () => findContacts(contactDeps),
     fetchAlertReaders: () => fetchAlertReaders(contactDeps),
     noteVisit: (admin: AccountId) => noteVisit(contactDeps, admin),

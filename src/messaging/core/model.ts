@@ -280,7 +280,7 @@ type RowAccess = {
    * check that finds access clears it. See `delivery/hiding/lost-access.ts`.
    */
   readonly isAccessLost?: true;
-  /** When the message first showed a subject that it had been hiding. */
+  /** When the message first showed a subject that it had been hiding, or worked again after being stranded. */
   readonly revealedAt?: Instant;
 };
 
@@ -324,6 +324,8 @@ type RowSlackMessages = {
   readonly former?: readonly DirectMessage[];
   /** Messages that Slack no longer lets Baton update. Clicks on their buttons are refused. */
   readonly lost?: readonly { readonly channel: string; readonly ts: string }[];
+  /** The message in a workspace that is gone, until the reader has been asked again. See `stranded.ts`. */
+  readonly stranded?: Pick<RowListing, 'list' | 'listedIn'> & { readonly slack: DirectMessage; readonly shown: number };
   /** Set once a reminder has replaced the message at `ts`. `by` is the link to the reminder. */
   readonly replaced?: { readonly ts: string; readonly by: string };
 };
@@ -398,14 +400,22 @@ const REPORTED_KINDS: readonly Kind[] = [
 
 /** Whether the row has failed on every route, or is waiting for an admin to upgrade the email plan. */
 export function hasFailed(row: Notification): boolean {
-  const { kind, progress, waitsFor, misdelivered } = row;
+  const { kind, progress, waitsFor } = row;
   const isStopped = progress.status === 'dead' || (progress.status === 'pending' && waitsFor === 'mail-plan-used');
-  const hasReachedReader = isShownInSlack(row) && !misdelivered;
-  return REPORTED_KINDS.includes(kind) && isStopped && !hasReachedReader;
+  return REPORTED_KINDS.includes(kind) && isStopped && !hasReachedReader(row);
 }
 
+/** The members that say whether a message has arrived. */
+export type RowArrival = Pick<Notification, 'progress' | 'slack' | 'list' | 'listedIn' | 'misdelivered'>;
+
+export const hasReachedReader = (row: RowArrival): boolean => isShownInSlack(row) && !row.misdelivered;
+
+/** The status for every list and count. A row is also `dead` if only an update failed, but its message has arrived. */
+export const arrivalStatusOf = (row: RowArrival): Status =>
+  row.progress.status === 'dead' && hasReachedReader(row) ? 'sent' : row.progress.status;
+
 /** Whether the row has a message of its own, or a line in a list that was posted. */
-export const isShownInSlack = ({ slack, list, listedIn }: Notification): boolean =>
+export const isShownInSlack = ({ slack, list, listedIn }: RowArrival): boolean =>
   slack?.posted !== undefined || (listedIn !== undefined && list?.posted !== undefined);
 
 /**

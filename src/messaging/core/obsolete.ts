@@ -5,6 +5,7 @@ import { NO_EMAIL_COPY, type Notification, type PlannedNotification, REMINDED_IN
 import { isCommentHeldBack, isNoticeHeldBack } from './next-action';
 import type { Snapshot } from './notifier';
 import { replacesLost, revive, suppress } from './progress';
+import { restoreStranded } from './stranded';
 
 /**
  * A notification is obsolete if it is no longer needed before it is sent, such as a request in a step that has closed.
@@ -54,6 +55,7 @@ export const belongsInInbox = (planned: PlannedNotification, snapshot: Snapshot)
 
 /** Suppresses a pending notification that is no longer needed, and revives it if it is needed again. */
 export function suppressIfObsolete(row: Notification, snapshot: Snapshot): Notification {
+  if (hasEndedWhileStranded(row, snapshot)) return restoreStranded(row, 'sent');
   // A row that is being sent is left alone, and so is the repost of a message that Slack refuses to update.
   if (row.claim !== undefined || replacesLost(row)) return row;
   // An admin has asked to post an emailed request in Slack too. If it has ended, only that post is canceled.
@@ -68,6 +70,12 @@ export function suppressIfObsolete(row: Notification, snapshot: Snapshot): Notif
   // The email service may have accepted an earlier attempt without confirming it.
   const mayHaveArrived = row.attempts > 0;
   return suppress(row, mayHaveArrived ? 'settled-while-sending' : reason);
+}
+
+/** Whether the reader was about to be asked again, but no longer needs to be. */
+function hasEndedWhileStranded(row: Notification, snapshot: Snapshot): boolean {
+  const isUnsent = row.stranded !== undefined && row.claim === undefined && row.progress.status === 'pending';
+  return isUnsent && snapshot.obsoleteReason(row) !== undefined;
 }
 
 /** A row comes back if its reader can respond again. So does a notice or a comment that applies again. */

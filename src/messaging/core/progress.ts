@@ -29,6 +29,7 @@ import {
   startsWithEmail,
   TOO_MANY,
 } from './next-action';
+import { abandonStranded, isStrandedWith, restoreStranded } from './stranded';
 import { hasWaitedInVain, waitsForService } from './waiting';
 
 /**
@@ -132,6 +133,7 @@ function withFirstSlackUser(
   if (slack.type === 'none') return { ...row, progress: fallBackToEmail(row, slack.reason) };
   if (row.slack?.user === slack.user && row.slack.team === slack.team) return row;
   const reader = { team: slack.team, user: slack.user };
+  if (isStrandedWith(row, reader)) return restoreStranded(row, 'sent');
   const restored = restoreRetracted(row, reader);
   if (restored !== undefined) return restored;
 
@@ -173,7 +175,11 @@ export function markDelivered(
   // A "late" row is dead, but its update or property was still being retried.
   const hasCaughtUp = isUpdateLate(row) || isPropertyLate(row);
   const progress: DeliveryProgress = hasCaughtUp ? { status: 'updated' } : deliveredProgress(row.progress);
-  return { ...unclaimed, shown, asks, attempts: 0, retryAt: 0, progress, slack: slack ?? row.slack, hidden, digest };
+  const delivered = { ...unclaimed, shown, asks, attempts: 0, retryAt: 0, progress, hidden, digest };
+  const mayHaveNewPost = row.claim?.doing !== 'email' || ('reason' in progress && progress.reason === NOT_SEEN);
+  return mayHaveNewPost
+    ? abandonStranded({ ...delivered, slack: slack ?? row.slack })
+    : restoreStranded(delivered, 'fallen-back');
 }
 
 /** The mention has reached its reader, so the row keeps its status however the edit went. */
@@ -286,17 +292,31 @@ function afterEmailFailure(row: Notification, reason: Reason, at: Instant): Noti
 
 /** Replaces a message that Slack refuses to update, unless it was deleted and no longer needs a response. */
 function afterUpdateFailure(row: Notification, reason: Reason, at: Instant, isAwaited: boolean): Notification {
-  const dead: Notification = { ...row, attempts: 0, retryAt: 0, progress: { status: 'dead', reason } };
-  if (row.slack?.posted === undefined || (DELETED.includes(reason) && !isAwaited)) return dead;
   // Only refusals add up. Without a connection nothing is tried, and an outage ends by itself.
   const refusals = isAboutWorkspace(reason) ? row.attempts : 0;
-  if (isUnreachable(reason) && refusals <= MAX_REFUSED_UPDATES)
-    return { ...dead, attempts: refusals, retryAt: WHEN_CONNECTED };
+  const isLate = row.slack?.posted !== undefined && isUnreachable(reason) && refusals <= MAX_REFUSED_UPDATES;
+  const untilConnected = { attempts: refusals, retryAt: WHEN_CONNECTED };
+  // Only this status says that the reader has an email, so it stays.
+  const wasEmailed = row.progress.status === 'fallen-back' && row.recipient !== undefined && row.kind !== 'list';
+  if (wasEmailed) return isLate ? { ...row, ...untilConnected } : loseMessageBesideEmail(row, isAwaited);
+
+  const dead: Notification = { ...row, attempts: 0, retryAt: 0, progress: { status: 'dead', reason } };
+  if (isLate) return { ...dead, ...untilConnected };
+  if (row.slack?.posted === undefined || (DELETED.includes(reason) && !isAwaited)) return dead;
 
   const { posted, ...place } = row.slack;
   const lost = [...(row.lost ?? []), posted];
   const reposted: Notification = { ...dead, slack: place, lost, retryAt: at, progress: { status: 'pending' } };
   return lost.length > MAX_REPLACED ? giveUpRoute(reposted, reason, at, isAwaited) : reposted;
+}
+
+/** Stops updating the message. An open request is posted again, as if an admin had sent it to Slack. */
+function loseMessageBesideEmail(row: Notification, isAwaited: boolean): Notification {
+  const atRest = { ...row, shown: row.wanted, redraw: undefined, attempts: 0, retryAt: 0 };
+  if (row.slack?.posted === undefined) return atRest;
+  const { posted, ...place } = row.slack;
+  const lost = [...(row.lost ?? []), posted];
+  return { ...atRest, slack: place, lost, isOwedInSlack: (isAwaited && lost.length <= MAX_REPLACED) || undefined };
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { Ports } from '../../base/ports';
-import { type AccountId, isExternal, type PersonId } from '../../base/shared/brand';
+import { type AccountId, isExternal, type PersonId, type SlackTeamId } from '../../base/shared/brand';
 import { type LoadersFor, lazyServices, onDemand } from '../../base/shared/lazily';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { AccountSearch } from '../../site/people/account-search';
@@ -7,6 +7,7 @@ import type { People, SlackPair } from '../../site/people/core/model';
 import type { Directory } from '../../site/people/directory';
 import { createPersonCache } from '../../site/people/person-cache';
 import type { SlackNames } from '../../site/people/slack-names';
+import { isUsable } from '../workspaces/model';
 import type { SlackLookupDeps } from './slack-lookups';
 import type { NotificationStore } from './store';
 
@@ -76,6 +77,12 @@ export function createPeople(ports: Ports, deps: Deps) {
   async function findDeactivated(users: readonly SlackPair[]): Promise<readonly SlackPair[] | undefined> {
     const { createSlackUserSearch } = await import('../../site/people/slack-user-search');
     return createSlackUserSearch({ ...ports, links }).findDeactivated(await workspaces(), users);
+  }
+
+  /** Which of these workspaces were removed, or have lost their access. */
+  async function findDisconnected(teams: readonly SlackTeamId[]): Promise<readonly SlackTeamId[]> {
+    const usable = (await knownWorkspaces()).filter(isUsable);
+    return teams.filter((team) => !usable.some((connection) => connection.team === team));
   }
 
   /** Reads only the cache, for callers that cannot wait for a lookup. */
@@ -150,6 +157,7 @@ export function createPeople(ports: Ports, deps: Deps) {
     links,
     directory,
     findDeactivated,
+    findDisconnected,
     loadKnown,
     mapping,
     resolvePerson,

@@ -49,6 +49,7 @@ const channelMessage = z.object({
   channel: z.object({ id: anyText, name: anyText }),
   thread: optionalText,
 });
+const list = optionalLazy(() => z.object({ size: anyNumber, posted: z.optional(posted) }));
 const accounts = z.array(z.pipe(anyText, z.transform(toAccountId)));
 const transcript = z.object({
   text: z.array(z.union([anyText, z.object({ person: anyText })])),
@@ -60,7 +61,7 @@ const transcript = z.object({
 // Built on first use, because a form opens without reading a notification.
 const data = z.lazy(() =>
   z.object({
-    v: z.literal([1, 2]),
+    v: z.literal([1, 2, 3]),
     kind: notificationKindSchema,
     approvalId: anyText,
     subjectKey: anyText,
@@ -111,7 +112,7 @@ const data = z.lazy(() =>
     mayLandUntil: z.optional(z.number()),
     listTries: optionalNumber,
     goesAlone: optionalTrue,
-    list: optionalLazy(() => z.object({ size: anyNumber, posted: z.optional(posted) })),
+    list,
     listedIn: optionalText,
     lines: optionalLazy(() =>
       z.object({
@@ -126,6 +127,7 @@ const data = z.lazy(() =>
     mayHaveCopy: optionalTrue,
     former: z.optional(z.array(directMessage)),
     lost: z.optional(z.array(posted)),
+    stranded: optionalLazy(() => z.object({ slack: directMessage, list, listedIn: optionalText, shown: anyNumber })),
     asking: optionalNumber,
     replaced: z.optional(z.object({ ts: anyText, by: anyText })),
     isResolved: optionalTrue,

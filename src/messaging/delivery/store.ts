@@ -18,7 +18,9 @@ import {
 } from '../core/model';
 import { nextDueAt } from '../core/next-action';
 import type { ReaderGroup } from '../core/notifier';
+import { WHEN_CONNECTED } from '../core/progress';
 import { isUnsent } from '../core/quiet';
+import { isLeftStranded } from '../core/stranded';
 import { IN_OUTBOX } from './due';
 import { parseRow, STORED_REQUEST_KIND, toStoredKind } from './row-schema';
 
@@ -232,7 +234,7 @@ export function toWrite(notification: Notification): EntityWrite {
       step: `${record}#${rest.step}`,
       dueAt: dueAtOf(notification),
       // `approvalId` is the stored name for the ID of any record.
-      data: { v: 2, ...rest, kind: toStoredKind(rest.kind), approvalId: record, astray: misdelivered },
+      data: { v: 3, ...rest, kind: toStoredKind(rest.kind), approvalId: record, astray: misdelivered },
     },
   };
 }
@@ -241,6 +243,7 @@ export function toWrite(notification: Notification): EntityWrite {
 function dueAtOf(row: Notification): number {
   if (isInOutbox(row)) return IN_OUTBOX;
   if (awaitsReport(row)) return row.createdAt;
+  if (isLeftStranded(row)) return WHEN_CONNECTED;
   // A failed action has no next operation, but Baton comes back to it: see `failures/recovery.ts`.
   return nextDueAt(row) ?? (isFailedWrite(row) ? row.retryAt : NEVER);
 }

@@ -147,7 +147,8 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
     const stored = await storeOutcome({ row, snapshot, along: copies.map(toWrite) }, (latest) => ({
       ...markDelivered(latest, { shown: snapshot.sequence, asks: latest.asks }),
       ...toStoredAccess(member.readerAccess),
-      list: { size, posted: sent.posted },
+      // After an email, the row keeps its line in a workspace that is gone.
+      list: { size, posted: sent.posted ?? latest.stranded?.list?.posted },
       // An emailed request keeps the email's time, because that is when its reader was reached.
       sent: latest.isOwedInSlack ? latest.sent : { ...sent.transcript, at, attempts: 1 },
     }));

@@ -15,7 +15,22 @@ export const connectionEvent = z.discriminatedUnion('type', [
   /** Notifications whose messages could not be updated until an administrator connected the workspace again. */
   z.object({ type: z.literal('updates-late'), team, rows: z.array(z.string()) }),
   /** There are too many of those for one task. Continues with the ones that were created since `from`. */
-  z.object({ type: z.literal('search-late-updates'), team, from: z.number(), queuedAt: z.optional(z.number()) }),
+  z.object({
+    type: z.literal('search-late-updates'),
+    team,
+    from: z.number(),
+    /** Set for the second pass, which reads the messages that were also emailed. */
+    isAmongEmailed: z.optional(z.literal(true)),
+    queuedAt: z.optional(z.number()),
+  }),
+  /** The workspace went away at `since`. Continues with the open requests that were created up to `to`. */
+  z.object({
+    type: z.literal('workspace-gone'),
+    team,
+    since: z.number(),
+    to: z.number(),
+    queuedAt: z.optional(z.number()),
+  }),
 ]);
 
 export type ConnectionEvent = z.output<typeof connectionEvent>;

@@ -20,6 +20,8 @@ type Deps = {
   connections: Pick<Connections, 'all' | 'findByTeam' | 'change'>;
   /** A client without `watch`, because this module handles Slack's refusals directly. */
   clientOf: (connection: Connection) => Pick<SlackClient, 'whoAmI'>;
+  /** Has the people with open requests in this workspace asked again, once it is marked. */
+  queueAskingAgain: (team: SlackTeamId) => Promise<void>;
   /** The administrators to alert about a lost connection. */
   findContactAccounts: () => Promise<readonly AccountId[]>;
   /** Returns a function that alerts a contact without using this connection, or undefined if they can't be reached. */
@@ -29,7 +31,9 @@ type Deps = {
 const SECOND_MS = 1_000;
 
 /** Detects connections that no longer work. A broken one is marked, and not used until it has a token that works. */
-export function createConnectionHealth({ clock, log, connections, clientOf, findContactAccounts, prepareAlert }: Deps) {
+export function createConnectionHealth(deps: Deps) {
+  const { clock, log, connections, clientOf, queueAskingAgain, findContactAccounts, prepareAlert } = deps;
+
   /**
    * Handles an event from Slack, which may be late, repeated or out of order. Ignores events about earlier
    * installations.
@@ -127,9 +131,11 @@ export function createConnectionHealth({ clock, log, connections, clientOf, find
     }
   }
 
-  async function markLost({ team, botToken: token }: Connection, state: LostState): Promise<void> {
+  async function markLost(connection: Connection, state: LostState): Promise<void> {
+    const { team, botToken: token } = connection;
+    if (isUsable(connection)) await queueAskingAgain(team);
     const changed = await connections.change((secrets) => ok(markWorkspace(secrets, { team, token, state })));
-    const marked = changed.ok ? changed.value.connections.find((connection) => connection.team === team) : undefined;
+    const marked = changed.ok ? changed.value.connections.find((each) => each.team === team) : undefined;
     if (marked === undefined || isUsable(marked)) return;
     log.error('slack-connection-lost', { team, status: marked.state.status });
     await notifyContacts(marked);

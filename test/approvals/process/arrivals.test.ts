@@ -43,7 +43,11 @@ async function arrivalsOf(approval: Approval, given: readonly Row[], isDeactivat
   const loadAll = async (keys: readonly string[]) =>
     rows.filter((row) => keys.includes(notificationKey(approval.id, row)));
   const findDeactivated = async (users: readonly SlackPair[]) => (isDeactivated ? users : []);
-  const messages = await loadSentMessages({ notifications: { loadAll }, people: { findDeactivated } }, approval, 0);
+  const messages = await loadSentMessages(
+    { notifications: { loadAll }, people: { findDeactivated, findDisconnected: async () => [] } },
+    approval,
+    0,
+  );
   return Object.fromEntries(arrivalsIn(approval, 0, messages));
 }
 

@@ -445,7 +445,11 @@ describe('a click during a failing read', () => {
     await click();
 
     await upkeep({
-      people: { trust: { resolveAccount: async () => err('still-looking') }, findDeactivated: async () => [] },
+      people: {
+        trust: { resolveAccount: async () => err('still-looking') },
+        findDeactivated: async () => [],
+        findDisconnected: async () => [],
+      },
     }).run(id);
 
     expect(await status()).toBe('approved');
@@ -460,7 +464,13 @@ it.each([
   world.access = { [BEN]: access };
   await click(ADA, { type: 'reassign-in-slack', team: 'T1', user: 'U1', reason: 'Away' });
 
-  await upkeep({ people: { trust: { resolveAccount: async () => ok(BEN) }, findDeactivated: async () => [] } }).run(id);
+  await upkeep({
+    people: {
+      trust: { resolveAccount: async () => ok(BEN) },
+      findDeactivated: async () => [],
+      findDisconnected: async () => [],
+    },
+  }).run(id);
   await relay();
 
   expect(told.join()).toContain(reason);

@@ -58,6 +58,8 @@ async function givenSettings({
       }),
       inboundCheck,
       connected: async (team) => void given.connected.push(team),
+      queueAskingAgain: async () => {},
+      countOpenRequests: async () => ({ count: 0, isCut: false }),
       checkChannels: async () => {},
       listChannelUses: async () => [],
       contacts: async () => ({ accounts: [], isChosen: false }),

@@ -183,9 +183,9 @@ it('removes the buttons from messages that missed their update while Slack was d
   await connect(story, TEAM, PEOPLE.ada.slack);
   await story.settle(2);
 
-  expect(before).toEqual([[['approve', 'reject']], 'dead']);
+  expect(before).toEqual([[['approve', 'reject']], 'fallen-back']);
   expect(story.requests('ben').map(choicesOf)).toEqual([[]]);
-  expect(await status()).toBe('updated');
+  expect(await status()).toBe('fallen-back');
 });
 
 it('warns about private channels that Baton left when its token was revoked, until it is invited again', async () => {

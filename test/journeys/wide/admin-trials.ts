@@ -58,7 +58,6 @@ export const SMALL_ADMIN_CALLS: readonly string[] = [
   'slack/check-back',
   'slack/check-channel',
   'slack/create-app',
-  'slack/delete',
   'slack/end-overlap',
   'slack/get',
   'slack/names',

@@ -67,6 +67,7 @@ async function givenHealth({
           return IDENTITY;
         },
       }),
+      queueAskingAgain: async () => {},
       findContactAccounts: async () => contacts,
       prepareAlert: async (owner, { state }) =>
         hasWay()

@@ -150,6 +150,7 @@ export function createWorld(played: Played, core: Core) {
     const present = PEOPLE.map(idOf).filter((id) => id !== BEN || !world.isBenGone);
     const arrivals = core.arrivalsIn(state, index, {
       rows: requests.filter(({ step }) => step === index).map(toRow),
+      disconnected: [],
       deactivated: world.on.includes('lose-slack') ? [slackUserOf(BEN)] : [],
     });
     return new Map(present.map((id) => [id, { arrivedAt: arrivals.get(id), rules: id === BEN ? world.rules : [] }]));

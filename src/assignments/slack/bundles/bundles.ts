@@ -173,7 +173,8 @@ export function createBundles({ store, clock, correlation }: Pick<Ports, 'store'
   /** Only a message that went to Slack alone can be extended. An email would never show the new members. */
   async function canExtendMessage(id: string, draft: Draft): Promise<boolean> {
     const message = await createNotificationStore(store).load(notificationKey(id, bundleMessageKey(draft)));
-    return message?.slack?.posted !== undefined && message.progress.status !== 'dead' && message.route !== 'both';
+    if (message?.slack?.posted === undefined || message.route === 'both') return false;
+    return message.progress.status === 'sent' || message.progress.status === 'updated';
   }
 
   async function joinLatest(draft: Draft): Promise<string | undefined> {

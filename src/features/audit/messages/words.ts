@@ -1,5 +1,6 @@
 import { list } from '../../../base/shared/format';
 import type { TextWithPeople } from '../../../base/shared/text/with-people';
+import { formatUtc } from '../../../base/time/instant';
 import { asDirect } from '../../../clients/slack/remedies';
 import type { NotificationDetails, RecordHistory } from '../../../messaging/delivery/describe';
 import { type Evidence, evidenceIn } from '../../../messaging/delivery/history/evidence';
@@ -54,7 +55,7 @@ function describe(evidence: Evidence, details: NotificationDetails = {}): Descri
   const context = on === undefined ? details.subject : details.definitionName;
   const title = topic ? `${label}: ${topic}` : label;
   const what = `Message “${title}”${context ? ` (${context})` : ''}`;
-  const result = `${RESULTS[type]} ${list(ways.map((way) => WAYS[way]))}`.trim();
+  const result = `${RESULTS[type]} ${list(wayTextsOf(evidence))}`.trim();
   // Slack's error codes need other words for a direct message than for a channel. If a direct message arrived, the
   // reasons are about the channel that it replaced.
   const isAboutChannel = to === undefined || ways.includes('direct');
@@ -66,6 +67,15 @@ function describe(evidence: Evidence, details: NotificationDetails = {}): Descri
     text: [`${what} to `, readerOf(evidence), [`: ${result}.`, ...notes].join(' ')],
     delivery: { to, result, sentAt },
   };
+}
+
+/** A message that went both ways names each with its time, the earlier one first. */
+function wayTextsOf({ ways, sentAt, postedAt }: Evidence): readonly string[] {
+  if (sentAt === undefined || postedAt === undefined) return ways.map((way) => WAYS[way]);
+  return ways
+    .map((way) => ({ way, at: way === 'direct' ? postedAt : sentAt }))
+    .toSorted((one, other) => one.at - other.at)
+    .map(({ way, at }) => (way === 'channel' ? WAYS[way] : `${WAYS[way]} on ${formatUtc(at)}`));
 }
 
 function readerOf({ to, channel }: Evidence): TextWithPeople[number] {

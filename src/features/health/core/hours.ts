@@ -3,7 +3,7 @@ import type { Instant } from '../../../base/shared/brand';
 import { HOUR_MS, hourOf, MINUTE_MS } from '../../../base/shared/durations';
 import { mergeHistograms, percentile } from '../../../base/shared/histogram';
 import { isMessage } from '../../../messaging/core/delivery';
-import type { Notification } from '../../../messaging/core/model';
+import { arrivalStatusOf, type Notification, type RowArrival } from '../../../messaging/core/model';
 import type { CallsView, Counts, PeriodView } from '../contract';
 
 /** Each latency bucket is this many times as wide as the previous one, so percentiles are accurate to within 10%. */
@@ -16,9 +16,10 @@ export type CallHour = Pick<Hour, 'at' | 'retries' | 'rateLimits' | 'latencies'>
   apiRepeats: number;
   storeLimitMinutes?: number;
 };
-export type CountedRow = Pick<Notification, 'kind' | 'createdAt' | 'progress' | 'cause' | 'retries' | 'rateLimits'> & {
-  readonly sent?: { readonly at: Instant };
-};
+export type CountedRow = Pick<Notification, 'kind' | 'createdAt' | 'cause' | 'retries' | 'rateLimits'> &
+  RowArrival & {
+    readonly sent?: { readonly at: Instant };
+  };
 
 const bucketOf = (ms: number): number => Math.round(Math.log(Math.max(1, ms)) / Math.log(GROWTH));
 const sum = <T>(all: readonly T[], of: (item: T) => number): number => all.reduce((total, item) => total + of(item), 0);
@@ -44,7 +45,7 @@ export const addUpHours = (parts: readonly Hour[]): Hour[] =>
 
 function toHour(at: Instant, rows: readonly CountedRow[]): Hour {
   const count = (status: Notification['progress']['status']): number =>
-    rows.filter(({ progress }) => progress.status === status).length;
+    rows.filter((row) => arrivalStatusOf(row) === status).length;
   const latencies: Hour['latencies'] = {};
   for (const { kind, sent, cause, createdAt } of rows) {
     // A digest isn't caused by an event, so it has no latency.

@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { answerTo, clickedCopy, waitingModal } from '../../../base/ledger/submission';
 import { defineTask } from '../../../base/ledger/task';
 import { toAccountId, toSlackTeamId, toSlackUserId } from '../../../base/shared/brand';
-import { connectionEvent } from '../../workspaces/events';
+import { type ConnectionEvent, connectionEvent } from '../../workspaces/events';
 
 /** Background tasks, which Slack doesn't wait for. */
 
@@ -78,5 +78,8 @@ const task = z.discriminatedUnion('type', [
 ]);
 
 export const slackTask = defineTask(z.object({ type: z.literal('slack'), slack: task }));
+
+export const connectionTask = (event: ConnectionEvent) =>
+  slackTask.of({ type: 'slack', slack: { type: 'connection', event } });
 
 export type SlackTask = z.output<typeof task>;

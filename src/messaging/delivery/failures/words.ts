@@ -23,6 +23,7 @@ const REASON_TEXTS: Record<string, string> = {
     'The Slack user with this person’s email address is linked to another account. If that is wrong, remove the link in Baton’s settings, under People.',
   'slack-email-unconfirmed': 'The Slack user hasn’t confirmed this person’s email address.',
   'not-connected': `No Slack workspace is connected. ${CONNECT}`,
+  'workspace-gone': 'The Slack workspace in which this person was first asked was disconnected, so Baton asked again.',
   'person-not-resolved': 'Baton couldn’t look this person up in Slack.',
   'answer-not-seen': 'Baton got no confirmation. The message may have arrived, so it wasn’t repeated.',
   'too-many-attempts': 'All attempts failed.',

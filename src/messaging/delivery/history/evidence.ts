@@ -7,6 +7,7 @@ import { toPersonId } from '../../../base/shared/brand';
 import { TOLD_IN_CHANNEL } from '../../core/channel/membership';
 import { type Kind, NOT_ASKED, type Notification, type Reason } from '../../core/model';
 import { NOT_SEEN, startsWithEmail } from '../../core/next-action';
+import { WORKSPACE_GONE } from '../../core/stranded';
 
 /**
  * The rows of notifications are deleted after a while, but the audit log must still show who was notified, and how. So
@@ -30,6 +31,8 @@ const evidence = z.object({
   /** Why each route was abandoned, in the order they were tried. */
   reasons: z.array(z.string()),
   sentAt: z.optional(z.number()),
+  /** Set if it went both to Slack and by email. `sentAt` is then the time of the email. */
+  postedAt: z.optional(z.number()),
   /** Set if the message was a list of this many records. */
   listSize: z.optional(z.number()),
   hidden: z.optional(z.literal(true)),
@@ -64,6 +67,7 @@ export function toEvidenceEntry(row: Notification): AuditEntry | undefined {
     ways,
     reasons,
     sentAt: row.sent?.at,
+    postedAt: wasEmailed(row) && wasInSlack(row) ? postTimeOf(row) : undefined,
     listSize: row.list?.size,
     hidden: row.hidden,
   };
@@ -92,15 +96,21 @@ export function toEvidenceWrite(row: Notification): EntityWrite | undefined {
 function deliveryMethodsOf(row: Notification): DeliveryMethod[] {
   const { progress, recipient } = row;
   if (progress.status === 'suppressed' && progress.reason === TOLD_IN_CHANNEL) return ['channel'];
-  const methods: DeliveryMethod[] = [];
+  const methods: DeliveryMethod[] = row.directly === WORKSPACE_GONE ? ['channel'] : [];
   if (wasInSlack(row)) methods.push(recipient === undefined ? 'channel' : 'direct');
   if (wasEmailed(row)) methods.push(row.sent?.isMention ? 'mention' : 'email');
   return methods;
 }
 
 /** Whether Slack confirmed a post: the row's own message, its list, or a message that can't be updated any more. */
-const hasConfirmedPost = ({ slack, list, lost }: Notification): boolean =>
-  (slack?.posted ?? list?.posted ?? lost) !== undefined;
+const hasConfirmedPost = ({ slack, list, lost, stranded }: Notification): boolean =>
+  (slack?.posted ?? list?.posted ?? lost ?? stranded) !== undefined;
+
+/** When the first message was posted. Its ID in Slack is that time, in seconds. */
+function postTimeOf({ slack, list, lost }: Notification): number | undefined {
+  const seconds = Number((lost?.[0] ?? slack?.posted ?? list?.posted)?.ts);
+  return Number.isFinite(seconds) ? Math.round(seconds * 1_000) : undefined;
+}
 
 const isSent = ({ progress }: Notification): boolean => progress.status === 'sent' || progress.status === 'updated';
 

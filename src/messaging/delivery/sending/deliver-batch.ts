@@ -336,6 +336,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
         wording: wordingIn(values, log),
         timeZone: readerPreferences?.timeZone ?? defaultZoneOf(planned, batch),
         isBulk: batch.isBulk,
+        isGone: (team) => !batch.site.workspaces.some((usable) => usable.team === team),
         address: createAddresser(planned, batch, readerPreferences?.mechanism),
         quietUntil: quietUntilOf(planned, snapshot, readerPreferences),
         heldUntil: (latestRow, doing, at) =>

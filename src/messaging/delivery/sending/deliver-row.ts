@@ -2,7 +2,7 @@ import type { DocumentStore } from '../../../base/ledger/document';
 import { isAskedToWait, isOutageWait, type RetryDecision } from '../../../base/ledger/judge';
 import { causedBy } from '../../../base/ledger/tracing';
 import type { Wait } from '../../../base/ports';
-import type { Instant } from '../../../base/shared/brand';
+import type { Instant, SlackTeamId } from '../../../base/shared/brand';
 import { ConflictError } from '../../../base/shared/errors';
 import type { People } from '../../../site/people/core/model';
 import { revealedAt } from '../../core/arrival';
@@ -14,6 +14,7 @@ import { belongsInInbox, newNotification } from '../../core/obsolete';
 import { markClaimed, markDelivered, markFailed, postpone, settleExpiredClaim, suppress } from '../../core/progress';
 import { deferForQuietHours } from '../../core/quiet';
 import { limitWait } from '../../core/stall';
+import { isCutOff, markStranded } from '../../core/stranded';
 import { latestCorrelation, withRetryCounts } from '../../core/trace';
 import type { Wording } from '../../core/wording';
 import { CHANNEL_PACE, reservePostTime } from '../channel-pace';
@@ -50,6 +51,8 @@ type Reader = {
   readonly timeZone?: string;
   /** Whether many other readers are being notified at the same time. */
   readonly isBulk?: boolean;
+  /** Whether the workspace was removed, or has lost its access. */
+  readonly isGone: (team: SlackTeamId) => boolean;
   /** Adds the recipient's address to the row, if it is known. */
   readonly address: (row: Notification, at: Instant) => Notification;
   /** The end of the reader's quiet hours. It delays only a new message's first attempt. */
@@ -334,9 +337,12 @@ function checkWaitLimit(
 }
 
 /** Applies the snapshot, the address and the quiet hours to a row before anything is sent. */
-function refreshRow(row: Notification, snapshot: Snapshot, { address, quietUntil }: Reader, at: Instant): Notification {
+function refreshRow(row: Notification, snapshot: Snapshot, reader: Reader, at: Instant): Notification {
+  const { address, isGone, quietUntil } = reader;
   const applied = applySnapshot(settleExpiredClaim(withUnansweredWrite(row, at), at), snapshot);
   const updated = withLinkAccess(applied, snapshot, at);
-  const addressed = updated.claim === undefined ? address(updated, at) : updated;
-  return deferForQuietHours(addressed, quietUntil);
+  if (updated.claim !== undefined) return deferForQuietHours(updated, quietUntil);
+  // A request can reopen long after its workspace has gone, as after an undo.
+  const mustAskAgain = isCutOff(updated, isGone) && snapshot.obsoleteReason(updated) === undefined;
+  return deferForQuietHours(address(mustAskAgain ? markStranded(updated, at) : updated, at), quietUntil);
 }

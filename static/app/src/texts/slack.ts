@@ -109,8 +109,17 @@ export const slackTexts = {
     renamed: 'Workspace renamed',
     remove: 'Remove',
     removeOf: (name: string) => `Remove ${name}?`,
-    removeText:
-      'Buttons in existing messages stop working, and approvers get email instead. The app stays in Slack until someone removes it there.',
+    openRequests: 'the open requests',
+    askedAgain(count: number, isCut: boolean) {
+      const way = 'in another workspace or by email';
+      if (count === 0)
+        return isCut
+          ? `Baton sends any open requests and offers again, ${way}.`
+          : 'No requests or offers are open there.';
+      const what = count === 1 ? 'request or offer is' : 'requests and offers are';
+      return `${isCut ? 'At least ' : ''}${count} ${what} open there. Baton sends ${count === 1 ? 'it' : 'each'} again, ${way}.`;
+    },
+    removeText: 'Buttons in existing messages stop working. The app stays in Slack until someone removes it there.',
     removed: (name: string) => `${name} removed`,
   },
   messages: {

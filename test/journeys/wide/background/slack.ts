@@ -1,10 +1,13 @@
 import assert from 'node:assert/strict';
 import { DAY_MS } from '../../../../src/base/shared/durations';
+import { WORKSPACE_GONE } from '../../../../src/messaging/core/stranded';
 import { wordsOf } from '../../../support/slack-reading';
 import { accepted, RELEASES, step, TEAM } from '../../../support/story';
 import type { Trial } from '../trial';
 import { itemAt, STAFF, staffFrom, WORK_ITEMS } from '../world';
 import { request, slackUserOf } from './checks';
+
+const isAskedAgain = ({ data }: { data?: unknown }): boolean => Object(data).progress.reason === WORKSPACE_GONE;
 
 /** The lists that people get in Slack, and the default channel. */
 export const SLACK_TRIALS: readonly Trial[] = [
@@ -39,6 +42,20 @@ export const SLACK_TRIALS: readonly Trial[] = [
       site.sandbox.clock.advance(8 * DAY_MS);
       await site.sandbox.runSchedule('daily');
       await site.settle(16);
+    },
+  },
+  {
+    name: 'removing a workspace with 600 open requests',
+    covers: ['slack/open-requests', 'slack/delete', 'slack'],
+    async play(site) {
+      const { count, isCut } = accepted(await site.admin('slack/open-requests', { teamId: TEAM }));
+      assert.ok(count >= 600 && !isCut, `counted ${count}`);
+
+      accepted(await site.admin('slack/delete', { teamId: TEAM }));
+      await site.settle(15);
+
+      const askedAgain = site.stored('notification').filter(({ value }) => isAskedAgain(value));
+      assert.equal(askedAgain.length, count);
     },
   },
   {

@@ -1,13 +1,14 @@
 import Button from '@atlaskit/button/new';
 import Lozenge from '@atlaskit/lozenge';
+import { useQuery } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import type { ConnectionView, SlackView } from '../../../../../src/app/contract';
-import { useChange, useSlackChange, whenAccepted } from '../../api';
+import { query, useChange, useSlackChange, whenAccepted } from '../../api';
 import { useNavigation } from '../../frame/navigation';
 import { usePeople } from '../../people/people';
 import { slackTexts } from '../../texts/slack';
 import { formatInstant } from '../../ui/dates';
-import { Empty, Outcome } from '../../ui/feedback';
+import { Answered, Empty, Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
 import { Menu } from '../../ui/menu';
 import { refusalAt } from '../../ui/refusals';
@@ -161,6 +162,12 @@ function RenameDialog({ connection, close }: DialogProps): ReactElement {
 
 function RemoveDialog({ connection: { teamId, name }, close }: DialogProps): ReactElement {
   const remove = useSlackChange('slack/delete', texts.removed(name));
+  // Each count reads many messages, and an earlier one would be out of date.
+  const openRequests = useQuery({
+    ...query('slack/open-requests', { teamId }),
+    gcTime: 0,
+    refetchOnWindowFocus: false,
+  });
   return (
     <FormDialog
       title={texts.removeOf(name)}
@@ -170,6 +177,9 @@ function RemoveDialog({ connection: { teamId, name }, close }: DialogProps): Rea
       send={() => remove.mutate({ teamId }, whenAccepted(close))}
       close={close}
     >
+      <Answered query={openRequests} what={texts.openRequests}>
+        {({ count, isCut }) => <p>{texts.askedAgain(count, isCut)}</p>}
+      </Answered>
       <p>{texts.removeText}</p>
       <Outcome change={remove} what={texts.notChanged} />
     </FormDialog>

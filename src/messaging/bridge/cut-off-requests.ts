@@ -1,0 +1,126 @@
+import { runChainStep } from '../../base/ledger/background/chain';
+import { queueKeptTask } from '../../base/ledger/background/kept-tasks';
+import { isHeld } from '../../base/ledger/claim';
+import { queryPages } from '../../base/ledger/paging';
+import { isTimeUp } from '../../base/ledger/time-left';
+import type { EntityPage, Ports } from '../../base/ports';
+import type { Instant, SlackTeamId } from '../../base/shared/brand';
+import { UnreadableError } from '../../base/shared/errors';
+import { inParallel } from '../../base/shared/parallel';
+import { NEVER } from '../../base/time/instant';
+import type { Notification } from '../core/model';
+import { settleExpiredClaim } from '../core/progress';
+import { isCutOff, markStranded } from '../core/stranded';
+import { toDeliveryTasks } from '../delivery/due';
+import type { NotificationStore } from '../delivery/store';
+import type { Connections } from '../workspaces/connections';
+import type { ConnectionEvent } from '../workspaces/events';
+import { isUsable } from '../workspaces/model';
+import { connectionTask } from './requests/tasks';
+
+/**
+ * Finds the open requests and offers in a workspace that is gone, and hands them back to delivery: see
+ * `core/stranded.ts`. No index has them, so a chain of tasks reads all notifications. It begins with the newest, which
+ * include the pages about urgent work.
+ */
+
+export type CutOffDeps = Pick<Ports, 'clock' | 'queue' | 'store' | 'log'> & {
+  notifications: Pick<NotificationStore, 'parseListed' | 'load' | 'replace'>;
+  connections: Pick<Connections, 'findByTeam'>;
+};
+
+/** `isCut` means that there may be more. */
+export type OpenRequestCount = { count: number; isCut: boolean };
+
+type Step = Extract<ConnectionEvent, { type: 'workspace-gone' }>;
+type Limits = { readonly read: number; readonly found: number };
+
+/** With the pause, a chain uses less than a quarter of the store's limit for reads, and sends 150 messages a minute. */
+const PER_STEP: Limits = { read: 1_000, found: 50 };
+const PAUSE_SECONDS = 20;
+const PER_COUNT: Limits = { read: 3_000, found: Number.POSITIVE_INFINITY };
+/** By then, the workspace has been removed or marked, and the index has the last messages that it accepted. */
+const FIRST_DELAY_SECONDS = 30;
+const MAX_CONCURRENT = 4;
+
+/** Call this before the workspace is removed or marked, so that no crash comes in between. If it stays, nothing happens. */
+export const queueAskingAgain = (deps: CutOffDeps, team: SlackTeamId): Promise<void> =>
+  queueKeptTask(
+    deps,
+    connectionTask({ type: 'workspace-gone', team, since: deps.clock.now(), to: NEVER }),
+    FIRST_DELAY_SECONDS,
+  );
+
+/** How many messages would be sent again if the workspace went away now. */
+export async function countOpenRequests(deps: CutOffDeps, team: SlackTeamId): Promise<OpenRequestCount> {
+  const { keys, next } = await findOpenRequests(deps, { team, to: NEVER }, PER_COUNT);
+  return { count: keys.length, isCut: next !== undefined };
+}
+
+export function askAgain(deps: CutOffDeps, step: Step): Promise<void> {
+  const { team, since, queuedAt } = step;
+  return runChainStep(deps, { kind: 'workspace-gone', id: `${team}:${since}`, queuedAt, isStored: true }, async () => {
+    const connection = await deps.connections.findByTeam(team);
+    if (connection !== undefined && isUsable(connection)) return undefined;
+
+    const { keys, next } = await findOpenRequests(deps, step, PER_STEP);
+    const results = await inParallel(MAX_CONCURRENT, keys, (key) => strand(deps, team, key));
+    // These rows are due now, so the sweep covers a lost task.
+    const tasks = toDeliveryTasks(results.filter((result) => typeof result === 'object'));
+    await deps.queue.pushAll(
+      'delivery',
+      tasks.map((task) => ({ task })),
+    );
+    const to = results.includes('busy') ? step.to : next;
+    if (to === undefined) return undefined;
+    return { task: (now) => connectionTask({ ...step, to, queuedAt: now }), pauseSeconds: PAUSE_SECONDS };
+  });
+}
+
+/** `next` is when the newest row that is left was created. */
+async function findOpenRequests(
+  deps: CutOffDeps,
+  { team, to }: Pick<Step, 'team' | 'to'>,
+  limits: Limits,
+): Promise<{ keys: readonly string[]; next?: Instant }> {
+  const newestFirst = { entity: 'notification', index: 'by-time', range: { from: 0, to }, descending: true } as const;
+  const keys: string[] = [];
+  let rowsRead = 0;
+  for await (const page of queryPages(deps.store, newestFirst)) {
+    for (const row of parseReadable(deps, page)) {
+      // Rows that were found aren't found again. The others would be read forever, unless the next step starts earlier.
+      const hasReadEnough = (rowsRead >= limits.read || isTimeUp(deps.clock)) && row.createdAt < to;
+      if (hasReadEnough || keys.length >= limits.found) return { keys, next: row.createdAt };
+      rowsRead += 1;
+      if (isOpenIn(team, row)) keys.push(row.key);
+    }
+  }
+  return { keys };
+}
+
+/** One unreadable row must not keep everyone else from being asked. */
+const parseReadable = ({ notifications }: CutOffDeps, page: EntityPage['rows']): readonly Notification[] =>
+  page.flatMap((stored) => {
+    try {
+      return notifications.parseListed([stored]);
+    } catch (error) {
+      if (error instanceof UnreadableError) return [];
+      throw error;
+    }
+  });
+
+/** Reads the row again, because the index can lag. It is `busy` if another invocation is working on it. */
+async function strand(
+  { clock, notifications }: CutOffDeps,
+  team: SlackTeamId,
+  key: string,
+): Promise<Notification | 'busy' | undefined> {
+  const stored = await notifications.load(key);
+  if (stored === undefined) return undefined;
+  const row = settleExpiredClaim(stored, clock.now());
+  if (!isOpenIn(team, row)) return undefined;
+  if (isHeld(row.claim, clock.now())) return 'busy';
+  return (await notifications.replace(markStranded(row, clock.now()))) ?? 'busy';
+}
+
+const isOpenIn = (team: SlackTeamId, row: Notification): boolean => isCutOff(row, (other) => other === team);
