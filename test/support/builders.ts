@@ -171,6 +171,9 @@ export const cancelBy = (id: AccountId): ApprovalCommand => ({ type: 'cancel', b
 
 export const SUBJECT_DELETED: ApprovalCommand = { type: 'cancel', by: { type: 'system' }, reason: 'subject-deleted' };
 
+/** A site that sends direct messages, in the workspace of `personInSlack`. */
+export const DIRECT_SITE = { mode: 'direct', workspaces: [{ team: toSlackTeamId('T1') }] } as const;
+
 export const personInSlack = (accountId: AccountId): Person => ({
   accountId,
   slack: { type: 'user', team: toSlackTeamId('T1'), user: toSlackUserId(`U-${accountId}`) },

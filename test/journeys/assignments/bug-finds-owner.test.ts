@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { EVA, givenDesk } from '../../assignments/router/given-desk';
 import { berlin, OFFICE_HOURS, read } from '../../support/help-desk';
+import { accepted, TEAM } from '../../support/story';
 
 const AGENTS = ['ines', 'lena', 'priya', 'sam', 'tom'];
 const URGENT = { priority: { name: 'Highest' } };
@@ -71,6 +72,22 @@ it('offers urgent work at night only to the people on call, then the lead, and d
 
   await desk.until(berlin(21, '09:01'));
   expect(AGENTS.map(desk.load)).toEqual([2, 2, 2, 2, 2]);
+});
+
+it.each([
+  ['an offer', '10:00', {}],
+  ['a page about urgent work at night', '05:00', URGENT],
+])('emails %s that is open when its workspace is removed', async (_name, time, fields) => {
+  const desk = await givenCheckout(berlin(21, time));
+  await desk.report(fields);
+  const [asked] = AGENTS.filter((name) => desk.told(name).some((text) => text.startsWith('Work offered')));
+
+  accepted(await desk.story.admin('slack/delete', { teamId: TEAM }));
+  await desk.story.settle(2);
+
+  expect(desk.sandbox.mail.all().map(({ to, subject }) => [to.address, subject])).toEqual([
+    [`${asked}@lighthouse.example`, expect.stringContaining('SHOP-3')],
+  ]);
 });
 
 it('sends one offer despite a duplicate event, a ten-minute Slack outage and Jira rate limits', async () => {

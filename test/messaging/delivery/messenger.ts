@@ -16,7 +16,7 @@ import type { DeliveryContext, Surfaces } from '../../../src/messaging/delivery/
 import { createNotificationStore, notificationKey } from '../../../src/messaging/delivery/store';
 import type { Person } from '../../../src/site/people/core/model';
 import type { SubjectAccess } from '../../../src/site/subjects/access/access';
-import { ADA, BEN, personInSlack, userStep } from '../../support/builders';
+import { ADA, BEN, DIRECT_SITE, personInSlack, userStep } from '../../support/builders';
 import { EVERYONE_SEES, fakeClock, fakeLog, fakeQueue, noWait, START } from '../../support/fake-ports';
 import { createMemoryStore, type StoreInterceptor } from '../../support/memory-store';
 import { NO_STALLS } from '../../support/no-stalls';
@@ -48,7 +48,6 @@ export const transient = (retryAfterMs?: number) => () => {
   throw new TransientError('ratelimited', retryAfterMs === undefined ? {} : { retryAfterMs });
 };
 
-const DIRECT: Site = { mode: 'direct', workspaces: [] };
 const NO_PAUSES: Pauses = { refs: () => [], learn: () => {}, until: () => 0, stalls: NO_STALLS };
 
 type Answers = { [S in keyof Surfaces]?: (context: DeliveryContext, nth: number) => Promise<unknown> | unknown };
@@ -59,7 +58,7 @@ export function givenMessenger({
   answers = {},
   personOf = personInSlack,
   around = async (_call, effect) => effect(),
-  site = DIRECT,
+  site = DIRECT_SITE,
   pauses = NO_PAUSES,
   wait = noWait,
   membersIn = async (users) => users,

@@ -10,7 +10,7 @@ import { stateNoticeRefs, syncStateNotices } from '../../../src/messaging/delive
 import { createSubjectSurface } from '../../../src/messaging/delivery/sending/subject-surface';
 import { createNotificationStore, notificationKey } from '../../../src/messaging/delivery/store';
 import { DEFAULT_BEHAVIOR } from '../../../src/messaging/workspaces/model';
-import { BEN, personInSlack, personOutsideSlack } from '../../support/builders';
+import { BEN, DIRECT_SITE, personInSlack, personOutsideSlack } from '../../support/builders';
 import { EVERYONE_SEES, fakeClock, fakeLog, fakeQueue, noWait } from '../../support/fake-ports';
 import { createMemoryStore } from '../../support/memory-store';
 import { NO_STALLS } from '../../support/no-stalls';
@@ -48,7 +48,7 @@ function given(personOf = personInSlack, loadSnapshot: () => Promise<Snapshot | 
     access: EVERYONE_SEES,
     preferences: createPreferences({ store }),
     pauses: { refs: () => [], learn: () => {}, until: () => 0, stalls: NO_STALLS },
-    site: async () => ({ mode: 'direct', workspaces: [] }),
+    site: async () => DIRECT_SITE,
     fetchChannelMembers: async () => new Set(),
     directory: { refs: () => [], complete: async (ids) => new Map(ids.map((id) => [id, personOf(id)])) },
     loadSnapshot,

@@ -23,7 +23,7 @@ import { renderSlackMessage } from '../../../src/messaging/templates/slack';
 import { createTemplateStore } from '../../../src/messaging/templates/store';
 import { DEFAULT_BEHAVIOR } from '../../../src/messaging/workspaces/model';
 import type { Subject } from '../../../src/site/subjects/core/model';
-import { ADA, BEN, page, personInSlack, personOutsideSlack, workItem } from '../../support/builders';
+import { ADA, BEN, DIRECT_SITE, page, personInSlack, personOutsideSlack, workItem } from '../../support/builders';
 import { EVERYONE_SEES, fakeClock, fakeIds, fakeLog, fakeQueue, noWait, START } from '../../support/fake-ports';
 import { givenApp } from '../../support/given-app';
 import { createMemoryStore } from '../../support/memory-store';
@@ -93,7 +93,7 @@ async function send(template: Template, subject: Subject, after?: CustomText): P
     access: EVERYONE_SEES,
     preferences: createPreferences(ports),
     pauses: { refs: () => [], learn: () => {}, until: () => 0, stalls: NO_STALLS },
-    site: async () => ({ mode: 'direct', workspaces: [] }),
+    site: async () => DIRECT_SITE,
     fetchChannelMembers: unused,
     loadSnapshot: unused,
     directory: {
