@@ -137,7 +137,7 @@ describe('the counts', () => {
     const [first] = story.stored('notification').filter(({ value }) => value.recipient === cleo.accountId);
     if (first === undefined) throw new Error('nothing was sent to copy');
     const row = parseRow(first.key, first.value);
-    const writes = changes.map((change, n) => toWrite({ ...row, key: `${row.key}${n}`, ...change }));
+    const writes = changes.map((change, n) => toWrite({ ...row, slack: undefined, key: `${row.key}${n}`, ...change }));
     await fillStore(
       story.sandbox,
       writes.map(({ entity, key, value }) => ({ entityName: entity, key, value })),
@@ -184,7 +184,7 @@ describe('the counts', () => {
     await storeCopies(Array.from({ length: 120 }, () => ({ progress: { status: 'dead', reason: 'no-email' } })));
 
     expect((await ask({ countsFrom: from })).counts).toMatchObject({
-      delivered: { isCut: false },
+      fallenBack: { isCut: false },
       dead: { value: 100, isCut: true },
     });
   });

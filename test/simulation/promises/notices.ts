@@ -15,7 +15,9 @@ export function noticePromises(evidence: Evidence, shown: ReadonlySet<string>): 
   const restless = records.rows.filter(({ status, claim }) => !AT_REST.includes(status) || claim !== undefined);
   const listed = records.rows.filter(isDue);
   // A message that is in Slack has arrived, even if its update has failed.
-  const undelivered = records.rows.filter(({ status, slack, list }) => status === 'dead' && !(slack?.posted ?? list?.posted));
+  const undelivered = records.rows.filter(
+    ({ status, slack, list }) => status === 'dead' && !(slack?.posted ?? list?.posted),
+  );
   const hidden = undelivered.filter(({ key }) => !shown.has(key));
   const mute = records.rows.filter(
     ({ status, progress: { reason } }) => ['fallen-back', 'suppressed', 'dead'].includes(status) && !reason,

@@ -17,6 +17,7 @@ import type { Person } from '../../../../src/site/people/core/model';
 import type { SubjectState } from '../../../../src/site/subjects/core/model';
 import { inDelivery } from '../../../messaging/delivery/messenger';
 import { delegations } from '../../../site/people/given-delegations';
+import { DIRECT_SITE } from '../../../support/builders';
 import { EVERYONE_SEES, licensed, NO_CONFINEMENT, noWait } from '../../../support/fake-ports';
 import { NO_STALLS } from '../../../support/no-stalls';
 import { NO_BASELINES, upkeepWith } from '../../../support/upkeep';
@@ -65,7 +66,7 @@ export function createParts({ clock, log, store, queue, surfaces, personOf, ask,
     pauses: { refs: () => [], learn: () => {}, until: () => 0, stalls: NO_STALLS },
     wait: noWait,
     access: EVERYONE_SEES,
-    site: async () => ({ mode: 'direct', workspaces: [] }),
+    site: async () => DIRECT_SITE,
     fetchChannelMembers: async (_place, users) => new Set(users),
     directory: { refs: () => [], complete: async (ids) => new Map(ids.map((id) => [id, personOf(id)])) },
     async loadSnapshot(record) {
