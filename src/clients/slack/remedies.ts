@@ -38,7 +38,7 @@ const REMEDIES: Readonly<Record<string, string>> = {
   accesslimited: 'Ask a Slack admin to add Atlassian’s outgoing addresses to the list of allowed networks.',
   access_denied: SLACK_ADMIN,
   app_access_restricted: `Ask a Slack admin to lift the limit on who may use the ${APP_NAME} app.`,
-  ekm_access_denied: 'Ask a Slack admin to lift the suspension of messages in this channel.',
+  ekm_access_denied: 'Ask a Slack admin to lift the suspension of these messages.',
   user_email_unverified: 'Confirm your email address in Slack, then authorize Baton again.',
 
   channel_not_found: `If the channel is private, invite ${APP_NAME} there with /invite; if it was deleted, choose another channel.`,
@@ -67,7 +67,6 @@ const REMEDIES: Readonly<Record<string, string>> = {
   'direct:restricted_action_read_only_channel': ALLOW_DIRECT,
   'direct:restricted_action_thread_only_channel': ALLOW_DIRECT,
   'direct:restricted_action_non_threadable_channel': ALLOW_DIRECT,
-  'direct:ekm_access_denied': ALLOW_DIRECT,
   'direct:channel_is_limited_access': ALLOW_DIRECT,
   'direct:app_access_restricted': `Ask a Slack admin to let this person use the ${APP_NAME} app.`,
 

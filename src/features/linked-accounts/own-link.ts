@@ -34,8 +34,10 @@ export function createOwnLinkCalls({ people, connections }: Deps) {
     const slackConnected = (await connections.loadDefault()) !== undefined;
     if (link === undefined) return answered({ slackConnected });
     const { team, user, trust, since } = link;
-    const workspaceNames = await people.workspaceNames();
-    return answered({ slackConnected, link: { user, workspace: workspaceNames.get(team) ?? team, trust, since } });
+    const workspace = (await people.workspaceNames()).get(team);
+    // A link in a removed workspace has no effect.
+    if (workspace === undefined) return answered({ slackConnected });
+    return answered({ slackConnected, link: { user, workspace, trust, since } });
   }
 
   async function tryFetchMember(pair: SlackPair): Promise<SlackMember | undefined> {

@@ -49,9 +49,9 @@ export const createSlackViews =
 
     return (accountId) => {
       const slack = directoryEntries.get(accountId)?.slack;
-      // A stored link takes precedence over a match by email address.
+      // A stored link takes precedence over a match by email address. In a removed workspace, it has no effect.
       const link = storedLinks.get(accountId);
-      if (link !== undefined) {
+      if (link !== undefined && workspaces.has(link.team)) {
         const { trust, since, by } = link;
         const isDeactivated = slack?.type === 'none' && slack.reason === 'slack-deactivated';
         const reason = isDeactivated ? words.reason(slack.reason) : undefined;

@@ -184,7 +184,7 @@ export function createSlackCalls(deps: SlackCallDeps) {
       access: 'admin',
       input: z.object({ teamId, name: textUpTo(80).check(z.trim(), z.minLength(1, 'must not be empty')) }),
       run: ({ teamId: team, name }, { accountId: by }) =>
-        change(by, (secrets) => changes.changeWorkspace(secrets, team, { name })),
+        change(by, (secrets) => changes.renameWorkspace(secrets, team, name)),
     }),
 
     'slack/set-default': slackCall({

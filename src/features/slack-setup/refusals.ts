@@ -17,6 +17,7 @@ export type ConnectRefusal = keyof typeof REFUSALS;
 const REFUSALS = {
   'too-many': [`Baton can have ${MAX_CONNECTIONS} workspaces. Remove one first.`],
   'not-connected': ['This workspace is not connected any more. Reload the page.'],
+  'name-taken': ['Another workspace has this name. Enter a different one.', 'name'],
   'not-configured': ['Enter the client ID and the client secret of your Slack app first.', 'clientId'],
   'attempt-over': [
     'This attempt has expired. Select “Connect a workspace” again. If a Slack admin has to approve the app, wait for that first.',

@@ -44,15 +44,20 @@ const line = (
 ): SlackCheckLine => ({ check, state, text, remedy });
 
 /** Without a working token nothing else can be checked. */
-const reportBadToken = (problem: SlackCheckLine): SelfCheck => ({
+const reportBadToken = (problem: SlackCheckLine, because = 'the token does not work'): SelfCheck => ({
   lines: [
     problem,
     ...(['scopes', 'channel', 'mapping', 'round-trip', 'way-back'] as const).map((check) =>
-      line(check, 'skipped', 'Not checked, since the token does not work.'),
+      line(check, 'skipped', `Not checked, since ${because}.`),
     ),
   ],
   scopes: undefined,
 });
+
+const reportTokenFailure = (failure: Failure): SelfCheck =>
+  failure.isUnanswered
+    ? reportBadToken(failureLine('token', 'Slack didn’t answer', failure), 'Slack didn’t answer')
+    : reportBadToken(failureLine('token', 'Slack refuses the token', failure));
 
 /**
  * Sends a test message along the same path as a real request, and reports one line for each stage: the token, its
@@ -63,7 +68,7 @@ export function createSelfCheck({ clientOf, find, reasonText, ids, inboundCheck 
   return async function run(connection: Connection, account: AccountId): Promise<SelfCheck> {
     const client = clientOf(connection);
     const identity = await trySlack(() => client.whoAmI());
-    if (!identity.ok) return reportBadToken(failureLine('token', 'Slack refuses the token', identity.error));
+    if (!identity.ok) return reportTokenFailure(identity.error);
     const { team, botUser, scopes } = identity.value;
     if (team !== connection.team || botUser !== connection.botUser) {
       const text = 'The token belongs to another workspace or another Slack app.';
@@ -163,7 +168,7 @@ export function inboundLine(checkState: InboundCheckState): SlackCheckLine {
   }
 }
 
-type Failure = { readonly code: string; readonly remedy: string };
+type Failure = { readonly code: string; readonly remedy: string; readonly isUnanswered?: true };
 
 async function trySlack<T>(call: () => Promise<T>, { isDirect = false } = {}): Promise<Result<T, Failure>> {
   try {
@@ -172,7 +177,7 @@ async function trySlack<T>(call: () => Promise<T>, { isDirect = false } = {}): P
     if (error instanceof PermanentError)
       return err({ code: error.code, remedy: remedyOf(isDirect ? asDirect(error.code) : error.code) });
     if (error instanceof TransientError || error instanceof UnknownOutcomeError) {
-      return err({ code: error.message, remedy: TRY_AGAIN });
+      return err({ code: error.message, remedy: TRY_AGAIN, isUnanswered: true });
     }
     throw error;
   }

@@ -1,4 +1,5 @@
 import type { SlackTeamId } from '../../base/shared/brand';
+import { isSameName } from '../../base/shared/names';
 import { err, ok, type Result } from '../../base/shared/result';
 import { isPostingBan } from '../../clients/slack/core/codes';
 import { DEFAULT_POLICY } from '../core/mechanism';
@@ -20,7 +21,7 @@ import type { SlackSettings } from './settings';
  * value or a refusal, for `connections.change` to save. `model.ts` describes the lists of channels.
  */
 
-export type ChangeRefusal = 'too-many' | 'not-connected' | 'channel-needed' | 'default-needs-channel';
+export type ChangeRefusal = 'too-many' | 'not-connected' | 'channel-needed' | 'default-needs-channel' | 'name-taken';
 
 type ChangeResult = Result<SlackSecrets, ChangeRefusal>;
 
@@ -31,22 +32,36 @@ type ChangeResult = Result<SlackSecrets, ChangeRefusal>;
 export function connectWorkspace(stored: SlackSecrets, installed: InstallationDetails): ChangeResult {
   const secrets = endEmailOnly(stored);
   const { connections } = secrets;
+  const name = freeName(secrets, installed);
   const existing = connections.find(({ team }) => team === installed.team);
-  if (existing !== undefined) return ok(replaceConnection(secrets, existing, reconnect(existing, installed)));
+  if (existing !== undefined) return ok(replaceConnection(secrets, existing, reconnect(existing, installed, name)));
   if (connections.length >= MAX_CONNECTIONS) return err('too-many');
 
   const isDefault = connections.every((connection) => !connection.isDefault);
-  const added: Connection = { ...installed, name: installed.teamName, isDefault, state: { status: 'healthy' } };
+  const added: Connection = { ...installed, name, isDefault, state: { status: 'healthy' } };
   // The first workspace makes Slack the usual way to notify people, unless the site has already chosen a way.
   const slackPolicy = connections.length === 0 ? { ...DEFAULT_POLICY, switchedAt: installed.installedAt } : undefined;
   return ok({ ...secrets, mechanism: secrets.mechanism ?? slackPolicy, connections: [...connections, added] });
 }
 
-function reconnect(existing: Connection, installed: InstallationDetails): Connection {
+/** Two workspaces can have one name in Slack. Here the second gets a number, because admins choose them by name. */
+function freeName(secrets: SlackSecrets, { team, teamName }: InstallationDetails): string {
+  let name = teamName;
+  for (let number = 2; isNameTaken(secrets, team, name); number += 1) name = `${teamName} (${number})`;
+  return name;
+}
+
+const isNameTaken = ({ connections }: SlackSecrets, team: SlackTeamId, name: string): boolean =>
+  connections.some((other) => other.team !== team && isSameName(other.name, name));
+
+export const renameWorkspace = (secrets: SlackSecrets, team: SlackTeamId, name: string): ChangeResult =>
+  isNameTaken(secrets, team, name) ? err('name-taken') : changeWorkspace(secrets, team, { name });
+
+function reconnect(existing: Connection, installed: InstallationDetails, newName: string): Connection {
   const hasCustomName = existing.name !== existing.teamName;
   return {
     ...installed,
-    name: hasCustomName ? existing.name : installed.teamName,
+    name: hasCustomName ? existing.name : newName,
     isDefault: existing.isDefault,
     defaultChannel: existing.defaultChannel,
     movedChannels: existing.movedChannels,

@@ -42,6 +42,28 @@ it('connects a second workspace only after the administrator has confirmed it', 
   ]);
 });
 
+it('gives no two workspaces the same name', async () => {
+  const story = await openStory();
+  await saveApp(story);
+  const name = defaultWorld.workspaces.find(({ teamId }) => teamId === RETAIL)?.name;
+  accepted(await story.admin('slack/rename', { teamId: TEAM, name }));
+
+  const { connections } = await connect(story, RETAIL, 'U0ADA0002');
+  const renamed = await story.admin('slack/rename', { teamId: RETAIL, name: name?.toUpperCase() });
+
+  expect(connections.map((each) => each.name)).toEqual([name, `${name} (2)`]);
+  expect(renamed).toMatchObject({ ok: false, error: expect.stringContaining('Another workspace has this name') });
+});
+
+it('doesn’t blame the token if Slack is down during the test', async () => {
+  const { sandbox, admin } = await openStory();
+  sandbox.faults.add([{ at: 'slack:auth.test', kind: 'server-error', status: 503, times: 9 }]);
+
+  const texts = accepted(await admin('slack/check', { teamId: TEAM })).lines.map(({ text }) => text);
+
+  expect(texts.filter((text) => !text.includes('Slack didn’t answer'))).toEqual([]);
+});
+
 /** Asks Dev, who is only in the second workspace, in a channel of the first. */
 async function askDevInChannel(enterprise?: { id: string; name: string }) {
   const workspaces = defaultWorld.workspaces.map((each) => ({

@@ -93,7 +93,10 @@ describe('an open request', () => {
 
   it.each([
     ['was emailed', []],
-    ['couldn’t be emailed', [{ at: 'jira:POST /rest/api/3/issue/{id}/notify', kind: 'server-error', status: 403, times: 9 }]],
+    [
+      'couldn’t be emailed',
+      [{ at: 'jira:POST /rest/api/3/issue/{id}/notify', kind: 'server-error', status: 403, times: 9 }],
+    ],
   ] as const)('can be decided in its old message once Slack is back, if it %s', async (_name, faults) => {
     const story = await ask();
     story.sandbox.faults.add([...faults]);
@@ -179,4 +182,30 @@ it('keeps the email and the later post in the audit log, each with its time, aft
   const [, emailedAt, postedAt] = /Sent by email on (.+?UTC),? and by direct message on (.+?UTC)/.exec(history) ?? [];
   expect(emailedAt).toBeDefined();
   expect(postedAt).not.toBe(emailedAt);
+});
+
+it('shows no link to a Slack user of a removed workspace', async () => {
+  const story = await openStory();
+  const { accountId, slack: slackUser } = PEOPLE.ben;
+  accepted(await story.admin('people/link', { accountId, slackUser }));
+
+  await remove(story);
+
+  expect(accepted(await story.admin('person/get', { accountId })).slack).toMatchObject({ state: 'unreachable' });
+  expect(accepted(await story.own('link/get', 'ben'))).toEqual({ slackConnected: false });
+});
+
+it('reports that Slack has suspended all messages, and removes a settled request’s buttons afterward', async () => {
+  const story = await ask();
+  const { faults } = story.sandbox;
+  faults.add([{ at: 'slack:*', kind: 'slack-error', error: 'ekm_access_denied', times: 999 }]);
+
+  await story.cancel('ada');
+  const [slack] = accepted(await story.admin('health/services'));
+  faults.clear();
+  await story.hours(1);
+  await story.settle(20);
+
+  expect(slack).toMatchObject({ state: 'unsure', refusals: [{ code: 'ekm_access_denied' }] });
+  expect(story.requests('ben').map(choicesOf)).toEqual([[]]);
 });

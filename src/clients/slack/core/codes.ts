@@ -124,9 +124,12 @@ const POSTING_BANS = words(`
   restricted_action restricted_action_read_only_channel restricted_action_thread_only_channel ekm_access_denied
 `);
 
+/** An admin has suspended messages through Slack's key management, in one channel or in the whole workspace. */
+export const SUSPENDED = 'ekm_access_denied';
+
 /** Refusals that are about one conversation, which is a channel or a person's direct messages. */
 export const CONVERSATION_CODES: readonly string[] = [
-  ...POSTING_BANS,
+  ...POSTING_BANS.filter((code) => code !== SUSPENDED),
   ...words(`
     channel_not_found not_in_channel is_archived channel_is_limited_access too_many_members no_permission
     method_not_supported_for_channel_type restricted_action_non_threadable_channel

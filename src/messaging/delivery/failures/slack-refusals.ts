@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import type { Instant, SlackTeamId } from '../../../base/shared/brand';
 import { PermanentError } from '../../../base/shared/errors';
-import { hasSharedCause, isAboutSetup } from '../../../clients/slack/core/codes';
+import { hasSharedCause, isAboutSetup, SUSPENDED } from '../../../clients/slack/core/codes';
 import { explanationOf, isSlackCode } from '../../core/explanation';
 
 /**
@@ -46,6 +46,8 @@ export function afterRefusal(
   error: PermanentError,
   at: Instant,
 ): SharedRefusal[] {
+  // A channel that refuses posts has its own warning, and may be the only one.
+  if (error.code === SUSPENDED && traffic.surface === 'channel') return refusals;
   const id = { team: traffic.team, code: error.code };
   // A fault in the app's setup is noted for the whole surface, so that any accepted message there clears it.
   const kind = isAboutSetup(error.code) ? traffic.surface : kindOf(traffic);
