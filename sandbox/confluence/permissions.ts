@@ -102,11 +102,11 @@ type Directory = { groups: Pick<Groups, 'includes'>; licenseOf(reader: Confluenc
 export const isDeniedToApp = (reader: ConfluenceReader, permission: SpacePermission, space?: Space): boolean =>
   reader.type === 'app' && space?.strictness?.denied?.includes(permission) === true;
 
-/** What an installed app may do in a space, unless an admin takes it away. */
-const APP_OPERATIONS: readonly [SpacePermission, Assignment['operation']][] = [
-  ['view', READ],
-  ['edit', { key: 'create', targetType: 'page' }],
-  ['comment', { key: 'create', targetType: 'comment' }],
+/** What an installed app may do in a space, unless an admin takes away one of the permissions that it needs. */
+const APP_OPERATIONS: readonly [readonly SpacePermission[], Assignment['operation']][] = [
+  [['view'], READ],
+  [['create', 'edit'], { key: 'create', targetType: 'page' }],
+  [['comment'], { key: 'create', targetType: 'comment' }],
 ];
 
 export const canSeeSpace = (reader: ConfluenceReader, space: Space, directory: Directory): boolean =>
@@ -115,7 +115,9 @@ export const canSeeSpace = (reader: ConfluenceReader, space: Space, directory: D
 /** The reader's permissions in the space, without duplicates. */
 export function operationsOf(reader: ConfluenceReader, space: Space, directory: Directory): Assignment['operation'][] {
   if (reader.type === 'app')
-    return APP_OPERATIONS.filter(([each]) => !isDeniedToApp(reader, each, space)).map(([, operation]) => operation);
+    return APP_OPERATIONS.filter(([needed]) => !needed.some((each) => isDeniedToApp(reader, each, space))).map(
+      ([, operation]) => operation,
+    );
   if (directory.licenseOf(reader) === 'none') return [];
   const matching = space.permissions.filter((each) => appliesTo(reader, each, directory));
   const byName = matching.map(({ operation }) => [`${operation.key} ${operation.targetType}`, operation] as const);

@@ -34,6 +34,7 @@ import { roleHandlers } from './roles';
 import { searchHandlers } from './search';
 import type { JiraHandlers, JiraSite } from './site';
 import { createJiraStore, type EmailRefusal, type ProjectRecord } from './store';
+import type { SiteStrictness } from './strictness';
 import { transitionHandlers } from './transitions';
 import { createUserActions, type JiraUserActions } from './user-actions';
 import { createUserEdits, type UserEdits } from './user-edits';
@@ -107,6 +108,7 @@ export type JiraTwin = Twin &
     letAppBrowseUsers(isGranted: boolean): void;
     /** Denies the app access to email addresses. `undefined` restores it. */
     refuseEmails(refusal: EmailRefusal | undefined): void;
+    setSiteStrictness(strictness: SiteStrictness): void;
     setLanguage: Languages['set'];
     /** Sets where the validator payload contains the edits made on a transition screen. */
     reportEditsAt(place: EditsPlace): void;
@@ -263,6 +265,7 @@ export function createJiraTwin({
     renamePriority: store.renamePriority,
     letAppBrowseUsers: store.letAppBrowseUsers,
     refuseEmails: store.refuseEmails,
+    setSiteStrictness: store.setSiteStrictness,
     setLanguage: languages.set,
     reportEditsAt: store.reportEditsAt,
     setValidators(where, rules) {

@@ -17,9 +17,9 @@ export function sendMail(site: JiraSite, item: WorkItemRecord, ids: readonly str
   }
 }
 
-function deliver({ people, mailbox, siteUrl }: JiraSite, accountId: string, content: MailContent): void {
+function deliver({ people, mailbox, siteUrl, store }: JiraSite, accountId: string, content: MailContent): void {
   const { email = '', name } = people.find(accountId) ?? {};
-  if (email === '') return;
+  if (email === '' || store.siteStrictness().isMailOff) return;
   mailbox.send({ to: { accountId, address: email, name }, from: `jira@${new URL(siteUrl).host}`, ...content });
 }
 

@@ -27,6 +27,7 @@ export function notifyHandlers(site: JiraSite) {
   return {
     'POST /rest/api/3/issue/{issueIdOrKey}/notify': (call) => {
       const item = itemToWrite(site, call);
+      if (site.store.siteStrictness().isMailOff) throw refuse(403, 'Outgoing emails are disabled.');
       const { subject, textBody = '', htmlBody, to = {}, restrict } = readJson(call, notification);
       if (restrict !== undefined) throw new NotEmulatedError('jira notify with restrict');
       const ids = recipientsOf(item, to, call);

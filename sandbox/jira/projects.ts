@@ -39,6 +39,8 @@ export function projectHandlers(site: JiraSite) {
       if (call.query.getAll('keys').length > MAX_IDS)
         throw refuse(400, `Up to ${MAX_IDS} project keys can be provided.`);
       const { found: shown, page } = readPage(call, MAX_PROJECTS).of(found(call), `${beans.api}/project/search`);
+      if (shown.length === 0 && store.siteStrictness().refusesEmptyProjectSearch)
+        throw refuse(404, 'No projects match the search criteria.');
       const values = shown.map((each) => ({
         ...beans.project(each.id),
         ...archiveOf(each),

@@ -6,6 +6,7 @@ import type { ListedField, Project, Role, World } from '../world/world';
 import { DEFAULT_PRIORITY, SUBTASK } from './fields/catalog';
 import type { ListValue } from './fields/kinds';
 import type { CommentRecord, History, PlannedEdit, Rule, WorkItemRecord } from './records';
+import type { SiteStrictness } from './strictness';
 import { WRITE_PERMISSIONS } from './strictness';
 import { type EditsPlace, statusNamed } from './workflow';
 
@@ -54,6 +55,7 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
   const unavailable = documents.collection<boolean>('jira:unavailable-user');
   const priorityNames = documents.collection<string>('jira:priority-name');
   const settings = documents.collection<EmailRefusal>('jira:setting');
+  const siteStrictness = documents.collection<SiteStrictness>('jira:site-strictness');
   /** Work items that show the app's panel. Only used if it isn't shown on all work items. */
   const panels = documents.collection<boolean>('jira:panel');
   const places = documents.collection<EditsPlace>('jira:payload-place');
@@ -164,6 +166,8 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
       void (isLicensed ? unlicensed.delete(accountId) : unlicensed.put(accountId, true)),
     refuseEmails: (refusal: EmailRefusal | undefined) =>
       void (refusal === undefined ? settings.delete('emails') : settings.put('emails', refusal)),
+    siteStrictness: (): SiteStrictness => siteStrictness.get('site') ?? {},
+    setSiteStrictness: (strictness: SiteStrictness): void => void siteStrictness.put('site', strictness),
     editsPlace: (): EditsPlace | undefined =>
       isBroken('transition-edits') ? undefined : (places.get('edits') ?? 'transition'),
     reportEditsAt: (place: EditsPlace) => places.put('edits', place),

@@ -45,3 +45,11 @@ export const strictness = z.strictObject({
   offEditScreen: z.array(name).readonly().optional(),
 });
 export type Strictness = z.infer<typeof strictness>;
+
+/** What the whole site refuses. `{}` is a site that allows everything. */
+export type SiteStrictness = {
+  /** An admin has turned off outgoing mail. */
+  readonly isMailOff?: boolean;
+  /** A search for projects that finds none gets 404, as the specification says. No recording shows that. */
+  readonly refusesEmptyProjectSearch?: boolean;
+};

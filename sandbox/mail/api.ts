@@ -1,7 +1,7 @@
 import type { SandboxClock } from '../clock';
 import type { Documents } from '../documents';
 import { NotEmulatedError } from '../twin';
-import type { Email, MailRequest, MailResponse } from './email';
+import { type Email, isSink, type MailRequest, type MailResponse } from './email';
 import type { Mailbox } from './mailbox';
 import { createPostmark } from './postmark';
 import { createResend } from './resend';
@@ -17,7 +17,7 @@ export const SANDBOX_MAIL_KEY = 'sandbox-mail-key';
 /** The HTTPS APIs of the mail services. Accepted emails go to the sandbox's mailbox. */
 export function createMailApi({ mailbox, documents, clock }: Deps): MailApi {
   function deliver({ to, from, subject, text = '', html, headers }: Email): string {
-    for (const recipient of to) {
+    for (const recipient of to.filter(({ address }) => !isSink(address))) {
       mailbox.send({
         to: recipient,
         from: from.address,
@@ -31,7 +31,7 @@ export function createMailApi({ mailbox, documents, clock }: Deps): MailApi {
     }
     return messageId(documents.next('mail:message'));
   }
-  const shared = { deliver, clock, documents, key: SANDBOX_MAIL_KEY };
+  const shared = { deliver, clock, documents, key: SANDBOX_MAIL_KEY, trouble: mailbox.accountTrouble };
   const services: Record<string, (call: MailRequest) => MailResponse> = {
     'POST https://api.postmarkapp.com/email': createPostmark(shared),
     'POST https://api.sendgrid.com/v3/mail/send': createSendGrid(shared, 'global'),

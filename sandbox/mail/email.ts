@@ -1,5 +1,6 @@
 import type { SandboxClock } from '../clock';
 import type { Documents } from '../documents';
+import type { AccountTrouble } from './mailbox';
 
 export type Address = { address: string; name?: string };
 export type Email = {
@@ -20,7 +21,12 @@ export type ServiceDeps = {
   clock: SandboxClock;
   documents: Documents;
   key: string;
+  trouble(): AccountTrouble | undefined;
 };
+
+/** Each service has a domain for tests, whose email it accepts and discards. */
+export const isSink = (address: string): boolean =>
+  /@(blackhole\.postmarkapp\.com|sink\.sendgrid\.net|resend\.dev)$/.test(address);
 
 /** No service has verified this domain for sending. */
 export const isUnverified = ({ address }: Address): boolean => address.endsWith('@unverified.example');

@@ -24,10 +24,16 @@ const PRODUCT_CHANNELS = ['jira-mention', 'jira-comment', 'confluence-mention'] 
 const isFromProduct = ({ via }: Mail): boolean => PRODUCT_CHANNELS.some((channel) => channel === via);
 const hasArrived = ({ isLost }: Mail): boolean => isLost === undefined;
 
+/** What makes an email service refuse every email. Only SendGrid can limit a key to some IP addresses. */
+export type AccountTrouble = 'key-revoked' | 'plan-used' | 'ip-not-allowed';
+
 export type Mailbox = {
   send(mail: Omit<Mail, 'id' | 'at' | 'isLost'>): void;
   /** While `lost` is set, email to this address is accepted as usual, but never arrives. */
   lose(change: { address: string; lost: boolean }): void;
+  /** Applies to the site's account at every email service. `undefined` ends the trouble. */
+  setAccountTrouble(trouble: AccountTrouble | undefined): void;
+  accountTrouble(): AccountTrouble | undefined;
   /** Email that the app sent and that arrived, oldest first. */
   all(): Mail[];
   /** Like `all`, with the email that never arrived. */
@@ -40,6 +46,7 @@ export type Mailbox = {
 export function createMailbox({ documents, clock }: { documents: Documents; clock: SandboxClock }): Mailbox {
   const emails = documents.collection<Mail>('mail');
   const deadAddresses = documents.collection<true>('mail-dead-addresses');
+  const account = documents.collection<AccountTrouble>('mail-account');
   const accepted = () => emails.all().filter((mail) => !isFromProduct(mail));
   return {
     send(mail) {
@@ -50,12 +57,15 @@ export function createMailbox({ documents, clock }: { documents: Documents; cloc
       if (lost) deadAddresses.put(address.toLowerCase(), true);
       else deadAddresses.delete(address.toLowerCase());
     },
+    setAccountTrouble: (trouble) => void (trouble ? account.put('trouble', trouble) : account.delete('trouble')),
+    accountTrouble: () => account.get('trouble'),
     all: () => accepted().filter(hasArrived),
     accepted,
     ofProducts: () => emails.all().filter(isFromProduct).filter(hasArrived),
     reset() {
       emails.clear();
       deadAddresses.clear();
+      account.clear();
     },
   };
 }

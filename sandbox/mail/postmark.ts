@@ -21,7 +21,7 @@ const message = z.looseObject({
 const MAX_RECIPIENTS = 50;
 
 /** https://postmarkapp.com/developer/api/email-api; error codes: …/api/overview */
-export function createPostmark({ deliver, clock, key }: ServiceDeps) {
+export function createPostmark({ deliver, clock, key, trouble }: ServiceDeps) {
   function send(text: string): MailResponse {
     const given = parseJson(text);
     if (given === undefined) return refuse(422, 402, 'The JSON input is not syntactically correct.');
@@ -43,7 +43,9 @@ export function createPostmark({ deliver, clock, key }: ServiceDeps) {
   }
 
   return ({ headers, text }: MailRequest): MailResponse => {
-    if (headers.get('x-postmark-server-token') !== key) return refuse(401, 10, 'Bad or missing Server API token.');
+    const isKnown = headers.get('x-postmark-server-token') === key && trouble() !== 'key-revoked';
+    if (!isKnown) return refuse(401, 10, 'Bad or missing Server API token.');
+    if (trouble() === 'plan-used') return refuse(422, 405, 'Not allowed to send: you have run out of credits.');
     const isJson = /^application\/json\b/i.test(headers.get('content-type') ?? '');
     return isJson ? send(text) : refuse(422, 409, 'The Content-Type header must be application/json.');
   };

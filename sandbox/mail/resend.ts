@@ -3,6 +3,7 @@ import { parseJson } from '../json';
 import {
   bearerOf,
   type Email,
+  isSink,
   isUnverified,
   type MailRequest,
   type MailResponse,
@@ -24,7 +25,7 @@ const DAY_MS = 86_400_000;
 const PER_SECOND = 2;
 
 /** https://resend.com/docs/api-reference/emails/send-email, …/errors and …/rate-limit */
-export function createResend({ deliver, clock, documents, key }: ServiceDeps) {
+export function createResend({ deliver, clock, documents, key, trouble }: ServiceDeps) {
   const answers = documents.collection<{ at: number; text: string; answer: MailResponse }>('mail:idempotency-key');
   const windows = documents.collection<{ at: number; count: number }>('mail:second');
 
@@ -62,11 +63,19 @@ export function createResend({ deliver, clock, documents, key }: ServiceDeps) {
     return answer;
   }
 
-  return ({ headers, text }: MailRequest): MailResponse => {
+  function refusalOfAccount(headers: Headers): MailResponse | undefined {
     const given = bearerOf(headers);
     if (given === undefined) return refuse(401, 'missing_api_key', 'Missing API key in the authorization header.');
-    if (given !== key) return refuse(403, 'invalid_api_key', 'API key is invalid.');
-    if (isOverLimit()) {
+    if (given !== key || trouble() === 'key-revoked') return refuse(403, 'invalid_api_key', 'API key is invalid.');
+    if (trouble() === 'plan-used') return refuse(429, 'daily_quota_exceeded', 'You have reached your daily quota.');
+    return undefined;
+  }
+
+  return ({ headers, text }: MailRequest): MailResponse => {
+    const refusal = refusalOfAccount(headers);
+    if (refusal !== undefined) return refusal;
+    // A sandbox is set up in no time, so the test of its key must not use up the first second of a story.
+    if (!isToSink(text) && isOverLimit()) {
       const limitHeaders = { 'ratelimit-limit': `${PER_SECOND}`, 'ratelimit-remaining': '0', 'ratelimit-reset': '1' };
       const answer = refuse(
         429,
@@ -82,6 +91,11 @@ export function createResend({ deliver, clock, documents, key }: ServiceDeps) {
     }
     return sendOnce(idempotencyKey, text);
   };
+}
+
+function isToSink(text: string): boolean {
+  const email = parseEmail(parseJson(text));
+  return 'to' in email && email.to.every(({ address }) => isSink(address));
 }
 
 /** Returns the name of the invalid field, if any. */

@@ -40,14 +40,17 @@ const hasUnsubscribed = ({ address }: Email['from']): boolean => address.endsWit
 const UNSUBSCRIBE_LINK = 'Unsubscribe: https://u1.ct.sendgrid.example/wf/unsubscribe';
 
 /** https://www.twilio.com/docs/sendgrid/api-reference/mail-send/mail-send; it returns the message ID in a header. */
-export function createSendGrid({ deliver, key }: ServiceDeps, region: 'global' | 'eu') {
+export function createSendGrid({ deliver, key, trouble }: ServiceDeps, region: 'global' | 'eu') {
   // The key of an EU subuser ends in `-eu`, and works only at the EU host.
   return ({ headers, text }: MailRequest): MailResponse => {
     const isRegional = bearerOf(headers) === `${key}-eu`;
     if (isRegional && region !== 'eu') return refuse(401, { message: WRONG_REGION });
-    if (!isRegional && bearerOf(headers) !== key) {
+    if ((!isRegional && bearerOf(headers) !== key) || trouble() === 'key-revoked') {
       return refuse(401, { message: 'The provided authorization grant is invalid, expired, or revoked' });
     }
+    if (trouble() === 'ip-not-allowed')
+      return refuse(401, { message: "The requestor's IP Address is not whitelisted" });
+    if (trouble() === 'plan-used') return refuse(403, { message: 'You have exceeded your messaging limits' });
     return send(text);
   };
 
