@@ -6,6 +6,7 @@ import { readOrThrow } from '../../../base/shared/parse';
 import { getJira, type ProductCalls, postJira } from '../calls';
 import { throwIfInvalid } from './jql';
 import type { AccountKinds } from './people';
+import { searchProjects } from './pickers';
 
 const counted = z.object({ count: z.number() });
 const totaled = z.object({ total: z.number() });
@@ -130,7 +131,7 @@ export function jiraLists(calls: ProductCalls) {
 
     /** Counts the projects that Baton can browse. Costs two REST points. */
     async countProjects(): Promise<number> {
-      const body = await calls.asApp(getJira(['project', 'search'], { maxResults: 1 }));
+      const body = await searchProjects(calls.asApp, { maxResults: 1 });
       return readOrThrow(totaled, body, 'jira projects').total;
     },
 
@@ -139,7 +140,7 @@ export function jiraLists(calls: ProductCalls) {
       as: AuthMode,
       { limit, keys, text }: { readonly limit: number; readonly keys?: string; readonly text?: string },
     ): Promise<readonly ListedProject[]> {
-      const body = await calls[as](getJira(['project', 'search'], { keys, query: text, maxResults: limit }));
+      const body = await searchProjects(calls[as], { keys, query: text, maxResults: limit });
       return readOrThrow(projectPage, body, 'jira projects').values.entries;
     },
   };

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { readableEntries, readableMembers } from '../../../base/outside-lists';
+import { PermanentError } from '../../../base/shared/errors';
 import { type FieldSchema, schemaName } from '../../../base/shared/fields';
 import { inChunks, inParallel } from '../../../base/shared/parallel';
 import { readOrThrow } from '../../../base/shared/parse';
@@ -55,6 +56,19 @@ export const toRoles = (body: unknown): readonly Choice[] =>
     return id === undefined || id === '' ? [] : [{ id, name }];
   });
 
+/** Jira's specification says that a search without matches gets 404. */
+export async function searchProjects(
+  send: ProductCalls['asApp'],
+  query: Parameters<typeof getJira>[1],
+): Promise<unknown> {
+  try {
+    return await send(getJira(['project', 'search'], query));
+  } catch (error) {
+    if (error instanceof PermanentError && error.code === 'jira-404') return { values: [], total: 0 };
+    throw error;
+  }
+}
+
 /** Choices for forms. They are read as the current person, so Jira only returns what they may see. */
 export function jiraPickers(calls: ProductCalls) {
   /** Reads as the app, and leaves out the spaces that are archived, or hidden from it. */
@@ -63,7 +77,7 @@ export function jiraPickers(calls: ProductCalls) {
     values: readonly string[],
   ): Promise<readonly (Choice & { readonly key: string })[]> {
     const pages = await inParallel(MAX_CONCURRENT, inChunks(MAX_RESULTS, values), (some) =>
-      calls.asApp(getJira(['project', 'search'], { [parameter]: some })),
+      searchProjects(calls.asApp, { [parameter]: some }),
     );
     return pages.flatMap((body) => readOrThrow(projects, body, 'jira projects').values);
   }
@@ -77,7 +91,7 @@ export function jiraPickers(calls: ProductCalls) {
     },
 
     async findProjects(text: string): Promise<readonly (Choice & { readonly key: string })[]> {
-      const body = await calls.asUser(getJira(['project', 'search'], { query: text, maxResults: MAX_RESULTS }));
+      const body = await searchProjects(calls.asUser, { query: text, maxResults: MAX_RESULTS });
       return readOrThrow(projects, body, 'jira projects').values;
     },
 

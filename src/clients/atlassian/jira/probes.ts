@@ -4,7 +4,7 @@ import type { ProductRequest, ProductResponse } from '../../../base/ports';
 import { readOrThrow } from '../../../base/shared/parse';
 import { getJira, type ProductCalls } from '../calls';
 import { memberRequest } from './groups';
-import { toRoles } from './pickers';
+import { searchProjects, toRoles } from './pickers';
 
 const groups = z.object({ groups: readableEntries(z.object({ groupId: z.string() })) });
 const projects = z.object({ values: readableEntries(z.object({ id: z.string() })) });
@@ -22,7 +22,7 @@ export function jiraProbes(calls: ProductCalls) {
     (await calls.asAppUnless(isRefusal, request)) !== undefined;
 
   async function findAnyProject(): Promise<{ id: string } | undefined> {
-    const body = await calls.asApp(getJira(['project', 'search'], { maxResults: 1 }));
+    const body = await searchProjects(calls.asApp, { maxResults: 1 });
     return readOrThrow(projects, body, 'jira projects').values[0];
   }
 

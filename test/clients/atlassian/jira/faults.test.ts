@@ -3,7 +3,7 @@ import { PermanentError, TransientError, UnknownOutcomeError } from '../../../..
 import { document } from '../../../../src/clients/atlassian/adf';
 import type { Jira } from '../../../../src/clients/atlassian/jira/jira';
 import { BEN } from '../../../support/builders';
-import { jiraAnswering } from '../../../support/jira-twin';
+import { jiraAnswering, jiraOverTwin } from '../../../support/jira-twin';
 
 const MAIL = { subject: 'Approval requested', text: 'Please decide.', html: '<p>Please decide.</p>' };
 
@@ -86,4 +86,18 @@ describe('a failed request', () => {
 
     await expect(jira.fetchProfiles([BEN])).rejects.toMatchObject({ retryAfterMs });
   });
+});
+
+it('reads 404 from a search for spaces as an empty list', async () => {
+  const { jira, twin } = jiraOverTwin();
+  twin.setSiteStrictness({ refusesEmptyProjectSearch: true });
+
+  const found = await Promise.all([
+    jira.fetchProjectsById(['99999']),
+    jira.fetchProjectsByKey(['NONE']),
+    jira.findProjects('none'),
+    jira.listProjects('asApp', { limit: 5, text: 'none' }),
+  ]);
+
+  expect(found).toEqual([[], [], [], []]);
 });
