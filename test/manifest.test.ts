@@ -86,7 +86,7 @@ const jiraCalls = (jira: Jira): CallsOf<Jira> => ({
   fetchTransitions: () => jira.fetchTransitions('10001'),
   transition: () => jira.transition('10001', '21'),
   fetchWorkflowStatuses: () => jira.fetchWorkflowStatuses('SHOP', '10001'),
-  fetchOwnPermissions: () => jira.fetchOwnPermissions({ issueId: '10001' }),
+  fetchOwnPermission: () => jira.fetchOwnPermission('EDIT_ISSUES', { issueId: '10001' }),
   fetchEditableFields: () => jira.fetchEditableFields('10001'),
   setField: () => jira.setField('10001', 'summary', 'x'),
   removeLabel: () => jira.removeLabel('10001', 'x'),

@@ -15,6 +15,7 @@ import { findSpace } from './reading/find-space';
 import type { SubjectAdapter, SubjectLocation } from './reading/subject-adapter';
 import { createWorkItemAdapter } from './reading/work-item';
 import type { Viewer } from './viewer';
+import { createOwnPermissions } from './writing/own-permissions';
 import { createSubjectWrites, type SubjectWrites } from './writing/writes';
 
 type Deps = {
@@ -173,7 +174,13 @@ export function createSubjects({ store, jira, confluence, archivedSpaces }: Deps
     return state && ((await confirmArchive(state)) ?? state);
   }
 
-  const writes: SubjectWrites = createSubjectWrites({ jira, confluence, adapters, readWithArchive });
+  const writes: SubjectWrites = createSubjectWrites({
+    jira,
+    confluence,
+    adapters,
+    readWithArchive,
+    permissions: createOwnPermissions(jira),
+  });
 
   return {
     readAsViewer,

@@ -52,8 +52,7 @@ export type WorkflowTransition = z.infer<typeof transition> & {
   readonly required: readonly { readonly id: string; readonly name?: string }[];
 };
 
-const OWN_PERMISSIONS = ['EDIT_ISSUES', 'ADD_COMMENTS', 'TRANSITION_ISSUES', 'ASSIGN_ISSUES'] as const;
-export type OwnPermission = (typeof OWN_PERMISSIONS)[number];
+export type OwnPermission = 'EDIT_ISSUES' | 'ADD_COMMENTS' | 'TRANSITION_ISSUES' | 'ASSIGN_ISSUES';
 
 /** Changes that Baton makes under its own account, and what Jira says about whether it may. */
 export function jiraWorkItemEdits(calls: ProductCalls) {
@@ -79,13 +78,16 @@ export function jiraWorkItemEdits(calls: ProductCalls) {
       return statuses?.isWhole ? statuses.entries : undefined;
     },
 
-    /** On a work item, the answer takes its status into account. A permission that Jira doesn't list is undefined. */
-    async fetchOwnPermissions(
+    /**
+     * On a work item, the answer takes its status into account. Undefined if Jira doesn't list the permission. Each
+     * permission in a call costs two REST points.
+     */
+    async fetchOwnPermission(
+      permission: OwnPermission,
       where: { readonly issueId: string } | { readonly projectKey: string },
-    ): Promise<Partial<Record<OwnPermission, boolean>>> {
-      const body = await calls.asApp(getJira(['mypermissions'], { permissions: OWN_PERMISSIONS.join(','), ...where }));
-      const { permissions } = readOrThrow(granted, body, 'jira permissions');
-      return Object.fromEntries(OWN_PERMISSIONS.map((each) => [each, permissions[each]?.havePermission]));
+    ): Promise<boolean | undefined> {
+      const body = await calls.asApp(getJira(['mypermissions'], { permissions: permission, ...where }));
+      return readOrThrow(granted, body, 'jira permissions').permissions[permission]?.havePermission;
     },
 
     async transition(id: string, transition: string): Promise<void> {

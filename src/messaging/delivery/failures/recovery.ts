@@ -2,6 +2,7 @@ import type { Clock, TaskQueue } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
 import { HOUR_MS, MINUTE_MS } from '../../../base/shared/durations';
 import { PermanentError, TransientError, UnknownOutcomeError, unlessRefused } from '../../../base/shared/errors';
+import { lazilyFor } from '../../../base/shared/lazily';
 import { inParallel } from '../../../base/shared/parallel';
 import { NEVER } from '../../../base/time/instant';
 import type { Quota } from '../../../clients/atlassian/quota';
@@ -34,12 +35,14 @@ export async function reviewFailedWrites(
   snapshot: Snapshot,
   rows: readonly Notification[],
 ): Promise<readonly Notification[]> {
+  // The rows have one subject, so one answer does for all.
+  const subjects = { fetchIsArchived: lazilyFor(deps.subjects.fetchIsArchived) };
   const reviewed = await inParallel(1, rows, async (row) => {
     // A property that hasn't been reported has a new state to write, which isn't routine work.
     const hasNewState = row.kind === 'state-property' && awaitsReport(row);
     if (!isFailedWrite(row) || row.claim !== undefined || hasNewState) return [row];
     const isDue = row.retryAt <= deps.clock.now();
-    const wasReached = isDue && (await review(deps, snapshot, row));
+    const wasReached = isDue && (await review({ ...deps, subjects }, snapshot, row));
     return wasReached || awaitsReport(row) ? [row] : [];
   });
   return reviewed.flat();

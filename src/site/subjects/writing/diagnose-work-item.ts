@@ -6,10 +6,12 @@ import type { Effect, SubjectState } from '../core/model';
 import type { Obstacle } from '../core/writes/obstacles';
 import { chooseTransition, isAvailable, isTarget, type Move, type NoTransition } from '../core/writes/transitions';
 import { type Diagnose, type Diagnosis, type DiagnosisOptions, isApplied, type Write } from '../core/writes/write';
+import type { OwnPermissions } from './own-permissions';
 import { toActionValue } from './set-field';
 
 export type WorkItemDiagnosisDeps = {
-  jira: Pick<Jira, 'fetchOwnPermissions' | 'fetchTransitions' | 'fetchEditableFields' | 'fetchWorkflowStatuses'>;
+  permissions: OwnPermissions;
+  jira: Pick<Jira, 'fetchTransitions' | 'fetchEditableFields' | 'fetchWorkflowStatuses'>;
 };
 
 /** The obstacle if a permission is missing in the whole space, or only on one work item. */
@@ -37,9 +39,8 @@ type SetField = Extract<Effect, { type: 'set-field' }>;
 /** One write to judge. `isStatusKnown` is false if an earlier action would have moved the work item by then. */
 type Case = DiagnosisOptions & { readonly isStatusKnown: boolean };
 
-export function openWorkItemDiagnosis({ jira }: WorkItemDiagnosisDeps, state: SubjectState): Diagnose {
+export function openWorkItemDiagnosis({ jira, permissions }: WorkItemDiagnosisDeps, state: SubjectState): Diagnose {
   const { id, container } = state.subject;
-  const fetchPermissions = lazilyFor(jira.fetchOwnPermissions);
   const fetchEditScreen = lazily(() => jira.fetchEditableFields(id));
   const fetchTransitions = lazily(() => jira.fetchTransitions(id));
   const fetchStatuses = lazilyFor(jira.fetchWorkflowStatuses);
@@ -54,16 +55,19 @@ export function openWorkItemDiagnosis({ jira }: WorkItemDiagnosisDeps, state: Su
     return { ...found, isStatusUnknown: !isStatusKnown };
   };
 
-  async function findMissingPermission(write: Write, { isStatusKnown }: Case): Promise<Diagnosis | undefined> {
+  async function findMissingPermission(write: Write, judged: Case): Promise<Diagnosis | undefined> {
     const isAssigning = write.type === 'set-field' && write.field === 'assignee';
-    const needed = [PERMISSION_FOR[write.type], ...(isAssigning ? [PERMISSION_FOR.assign] : [])];
-    const onWorkItem = await fetchPermissions({ issueId: id });
-    const missing = needed.find((permission) => onWorkItem[permission] === false);
-    if (missing === undefined) return undefined;
+    const obstacle =
+      (await checkPermission(PERMISSION_FOR[write.type], judged)) ??
+      (isAssigning ? await checkPermission(PERMISSION_FOR.assign, judged) : undefined);
+    return obstacle && { obstacle };
+  }
 
-    const inSpace = await fetchPermissions({ projectKey: container });
-    if (inSpace[missing] === false) return { obstacle: WITHOUT[missing].inSpace };
-    return isStatusKnown ? { obstacle: WITHOUT[missing].onWorkItem } : undefined;
+  /** The space comes first, because its answer holds for all its work items. */
+  async function checkPermission(permission: OwnPermission, { isStatusKnown }: Case): Promise<Obstacle | undefined> {
+    if ((await permissions.inSpace(permission, state)) === false) return WITHOUT[permission].inSpace;
+    const isDeniedHere = isStatusKnown && (await permissions.onWorkItem(permission, state)) === false;
+    return isDeniedHere ? WITHOUT[permission].onWorkItem : undefined;
   }
 
   async function inspect(write: Write, judged: Case): Promise<Diagnosis> {

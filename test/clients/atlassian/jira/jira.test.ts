@@ -100,10 +100,10 @@ const CALLS: readonly [name: string, route: string, as: 'app' | 'person', ask: A
     (jira) => jira.fetchWorkflowStatuses('SHOP', '10001'),
   ],
   [
-    'fetchOwnPermissions',
+    'fetchOwnPermission',
     'GET /rest/api/3/mypermissions',
     'app',
-    (jira) => jira.fetchOwnPermissions({ issueId: '10001' }),
+    (jira) => jira.fetchOwnPermission('EDIT_ISSUES', { issueId: '10001' }),
   ],
   ['transition', 'POST /rest/api/3/issue/{issueIdOrKey}/transitions', 'app', (jira) => jira.transition('10001', '21')],
   [
