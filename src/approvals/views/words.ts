@@ -170,7 +170,7 @@ export const NOT_VISIBLE: Record<Kind, string> = {
 };
 export const ACCESS_NEEDED: Record<Kind, string> = {
   'work-item': 'Baton can’t open this work item. Ask a Jira admin to let Baton browse it, then start the approval.',
-  page: 'Baton can’t open this page. Add Baton under Restrictions on the page, then start the approval.',
+  page: 'Baton can’t open this page. Add Baton under Restrictions on the page, or ask a space admin to let Baton view the space. Then start the approval.',
 };
 export const NO_AUTOMATIC_START: Record<Kind, string> = {
   'work-item':

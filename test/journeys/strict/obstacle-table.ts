@@ -166,6 +166,24 @@ export const SITE_OBSTACLES: readonly SiteObstacle[] = [
     cause: /space’s permissions don’t let Baton edit/,
     stops: EDITS,
   },
+  {
+    name: 'a custom role meets two editors',
+    kind: 'page',
+    code: 'space-denies-edit',
+    cause: /page’s restrictions or the space’s permissions.*under Restrictions/s,
+    stops: EDITS,
+    set({ confluence }, id, isOn) {
+      confluence.setStrictness('POL', { denied: ['create'] });
+      confluence.restrict(id, undefined, ADA, isOn ? { users: [ADA, PEOPLE.cleo.accountId] } : undefined);
+    },
+  },
+  {
+    ...inSpace({ denied: ['view'] }),
+    name: 'Baton is removed from the space',
+    code: 'subject-gone',
+    cause: /lost access to its space|let Baton view the space/,
+    stops: ALL,
+  },
   ...([403, 404] as const).map(
     (commentRefusal): SiteObstacle => ({
       ...inSpace({ denied: ['comment'], commentRefusal }),

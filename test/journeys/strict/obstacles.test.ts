@@ -193,6 +193,15 @@ it.each(SITE_OBSTACLES.filter(({ stops }) => stops.includes('remove-label')))(
   },
 );
 
+it('doesn’t call a page missing that it can open, if Confluence refuses a comment with 404 for no known cause', async () => {
+  const story = await openStrictRequest([], { place: RETURN_POLICY });
+  story.sandbox.faults.add([{ at: 'confluence:POST /wiki/api/v2/footer-comments', kind: 'server-error', status: 404 }]);
+
+  await story.decide('ben', 'approve', { place: RETURN_POLICY });
+
+  expect(await failedRows(story)).toMatchObject([{ reason: expect.stringContaining('Confluence doesn’t allow') }]);
+});
+
 it.each(WRONG_ACTIONS)('names the fault “%s” in the editor’s test, and in the notice', async (code, action, cause) => {
   const place = placeOf({ kind: code === 'not-for-pages' ? 'page' : 'work-item' });
   const story = await openStrictRequest([action], { place });

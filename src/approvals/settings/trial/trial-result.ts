@@ -36,7 +36,7 @@ const PERMISSIONS: Record<Kind, Record<Write, string>> = {
 
 export const CANNOT_OPEN: Record<Kind, string> = {
   'work-item': 'Baton can’t open this work item. Let Baton browse it, or choose another one.',
-  page: 'Baton can’t open this page. Add Baton under Restrictions on the page, or choose another one.',
+  page: 'Baton can’t open this page. Add Baton under Restrictions on the page, let it view the space, or choose another page.',
 };
 
 const NEEDS_OUTCOME = 'The test needs an approval or a rejection. Send it again, and select Approve.';

@@ -49,7 +49,7 @@ export function openPageDiagnosis(
     return isAllowedInSpace ? 'page-restricted' : 'space-denies-edit';
   }
 
-  /** One permission of a space covers both creating and editing. Undefined if Confluence doesn't say. */
+  /** Whether Baton may create these, which includes editing them. Undefined if Confluence doesn't say. */
   async function spaceAllows(type: 'page' | 'comment'): Promise<boolean | undefined> {
     return spaceId === undefined ? undefined : (await fetchCreatableTypes(spaceId))?.includes(type);
   }

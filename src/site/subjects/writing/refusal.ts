@@ -26,6 +26,9 @@ export async function explainRefusal(
   if (isApplied) return;
   if (obstacle !== undefined)
     throw new PermanentError(obstacle, { cause: error, explanation: explanationOf(diagnosis, error) });
+  // Confluence also answers 404 to a comment that it doesn't allow, and the diagnosis has just opened the page.
+  if (write.type === 'comment' && error.code === 'confluence-404')
+    throw new PermanentError('confluence-403', { cause: error });
   // The work item has changed between the two reads, and nothing was written yet.
   throw isOwnFinding ? new TransientError('obstacle-gone') : error;
 }

@@ -31,8 +31,9 @@ const missingOnWorkItem = (permission: string): Words => ({
 
 const WORDS: Readonly<Record<Obstacle, Words>> = {
   'subject-gone': {
-    cause: 'Baton can’t open the work item or page. It may be restricted or deleted.',
-    remedy: 'If it has a security level or restrictions, they must include Baton.',
+    cause:
+      'Baton can’t open the work item or page. It may be restricted or deleted, or Baton has lost access to its space.',
+    remedy: 'The space’s permissions must include Baton, and so must any security level or restrictions.',
   },
   'subject-archived': {
     cause: 'The work item or page is archived, or its space is.',
@@ -55,8 +56,9 @@ const WORDS: Readonly<Record<Obstacle, Words>> = {
     remedy: 'Someone who can edit the page can add Baton as an editor, under Restrictions.',
   },
   'space-denies-edit': {
-    cause: 'The space’s permissions don’t let Baton edit pages.',
-    remedy: 'An admin of the space can allow it in the space’s settings.',
+    cause: 'The page’s restrictions or the space’s permissions don’t let Baton edit the page.',
+    remedy:
+      'An admin of the space can allow editing in the space’s settings. If the page is restricted, Baton must also be an editor, under Restrictions.',
   },
   'space-denies-comment': {
     cause: 'The space’s permissions don’t let Baton add comments.',

@@ -21,6 +21,7 @@ const ACCESS_OBSTACLES = [
   /** The status has `jira.issue.editable=false`. */
   'status-locked',
   'page-restricted',
+  /** Baton may not create pages in the space. A custom role can still edit, so the page's restrictions may be the cause. */
   'space-denies-edit',
   'space-denies-comment',
 ] as const;
