@@ -199,7 +199,7 @@ async function saveNotificationHistory(stage: Stage): Promise<void> {
   const place = SHOP_2;
   // Dev has no Slack user, and Jira refuses to send his email.
   stage.sandbox.faults.add([
-    { at: 'jira:POST /rest/api/3/issue/{id}/notify', kind: 'server-error', status: 403, times: 9 },
+    { at: 'jira:POST /rest/api/3/issue/{id}/notify', kind: 'server-error', status: 400, times: 9 },
   ]);
   await story.start('Purchase', { place });
   await story.decide('ben', 'approve', { place });

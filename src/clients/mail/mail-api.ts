@@ -90,13 +90,14 @@ function throwIfFailed(answer: MailAnswer, provider: Provider, apiKey: string): 
   const errorCode = provider.errorCodeOf(body);
   const limitFault = limitError(answer, errorCode);
   if (limitFault !== undefined) throw limitFault;
-  if (isKeyRefused(status, errorCode)) throw new PermanentError('mail-key-refused');
+  const explanation = provider.messageOf(body)?.replaceAll(apiKey, '[key]');
+  // Only the service's words tell a wrong key from a right one that is limited, such as to some IP addresses.
+  if (isKeyRefused(status, errorCode)) throw new PermanentError('mail-key-refused', { explanation });
   const duplicateFault = duplicateError(errorCode);
   if (duplicateFault !== undefined) throw duplicateFault;
   if (isOutcomeUnknown(status, errorCode)) {
     throw toUnknownOutcome(provider, `mail-${status}`, retryAfterMs === undefined ? {} : { retryAfterMs });
   }
-  const explanation = provider.messageOf(body)?.replaceAll(apiKey, '[key]');
   throw new PermanentError(`${provider.name}-${errorCode ?? status}`, { explanation });
 }
 

@@ -16,6 +16,8 @@ export type MailSettings = {
   readonly changedAt: Instant;
 };
 
+export type NewMailSettings = Omit<MailSettings, 'changedAt'>;
+
 const KEY = 'mail';
 const stored = z.object({
   v: z.literal(1),
@@ -36,7 +38,7 @@ export function createMailSettings({ store, clock }: { store: Store; clock: Cloc
 
   let known = lazily(read);
 
-  async function save(settings: Omit<MailSettings, 'changedAt'>): Promise<MailSettings> {
+  async function save(settings: NewMailSettings): Promise<MailSettings> {
     const made = { ...settings, changedAt: clock.now() };
     await store.setSecret(KEY, { v: 1, ...made });
     known = async () => made;

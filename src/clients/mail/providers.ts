@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { readableEntries } from '../../base/outside-lists';
 import { type MailProvider, parseMailAddress } from './mail-settings';
 
-/** Baton's own codes for two refusals that SendGrid describes only in words. */
+/** Baton's own codes. SendGrid describes these refusals only in words. */
 export const CREDITS_USED = 'credits_exceeded';
 export const WRONG_REGION = 'wrong_region';
 
@@ -20,6 +20,8 @@ export type Provider = {
   /** The prefix for this provider's refusal codes. */
   readonly name: string;
   readonly url: string;
+  /** The service's own address for tests. It accepts an email as usual, and delivers it to no one. */
+  readonly sink: string;
   /** Whether the service ignores a second request with the same key. */
   readonly idempotent: boolean;
   headers(apiKey: string, mail: OutgoingMail): Readonly<Record<string, string>>;
@@ -38,11 +40,13 @@ const MAIL_HEADERS = { 'Auto-Submitted': 'auto-generated', 'X-Auto-Response-Supp
 const bearer = (apiKey: string) => ({ authorization: `Bearer ${apiKey}` });
 
 const postmarkAnswer = z.object({ ErrorCode: z.int() });
+const POSTMARK_NO_CREDITS = 405;
 const postmarkMessage = z.object({ Message: z.string() });
 /** https://postmarkapp.com/developer/api/email-api */
 const postmark: Provider = {
   name: 'postmark',
   url: 'https://api.postmarkapp.com/email',
+  sink: 'test@blackhole.postmarkapp.com',
   idempotent: false,
   headers: (apiKey) => ({ 'x-postmark-server-token': apiKey, accept: 'application/json' }),
   // Click tracking is turned off, because it would route the link and its secret token through the service's host.
@@ -59,6 +63,7 @@ const postmark: Provider = {
   isAccepted: (body) => postmarkAnswer.safeParse(body).data?.ErrorCode === 0,
   errorCodeOf: (body) => {
     const code = postmarkAnswer.safeParse(body).data?.ErrorCode;
+    if (code === POSTMARK_NO_CREDITS) return CREDITS_USED;
     return code === undefined || code === 0 ? undefined : String(code);
   },
   messageOf: (body) => postmarkMessage.safeParse(body).data?.Message,
@@ -74,6 +79,7 @@ const sendgridMessage = (body: unknown): string | undefined =>
 const sendgrid: Provider = {
   name: 'sendgrid',
   url: 'https://api.sendgrid.com/v3/mail/send',
+  sink: 'test@sink.sendgrid.net',
   idempotent: false,
   headers: bearer,
   body: ({ to, from, subject, text, html }) => ({
@@ -95,11 +101,11 @@ const sendgrid: Provider = {
   }),
   // SendGrid returns 202 with an empty body.
   isAccepted: () => true,
-  // SendGrid returns 401 for an invalid key, a key for the wrong region, and exhausted credits. Only the message
-  // differs.
+  // SendGrid returns 401 for an invalid key, a key for the wrong region, and exhausted credits. It returns 403 for an
+  // unverified sender and for a sending limit. Only the message differs.
   errorCodeOf: (body) => {
     const message = sendgridMessage(body) ?? '';
-    if (/credits exceeded/i.test(message)) return CREDITS_USED;
+    if (/credits exceeded|exceeded your messaging limits/i.test(message)) return CREDITS_USED;
     return /regional attribute/i.test(message) ? WRONG_REGION : undefined;
   },
   messageOf: sendgridMessage,
@@ -115,6 +121,7 @@ const resendRefusal = z.object({ name: z.string().check(z.regex(/^\w{1,60}$/)) }
 const resend: Provider = {
   name: 'resend',
   url: 'https://api.resend.com/emails',
+  sink: 'delivered@resend.dev',
   idempotent: true,
   headers: (apiKey, { idempotencyKey }) => ({ ...bearer(apiKey), 'idempotency-key': idempotencyKey }),
   body: ({ to, from, subject, text, html }) => ({ to: [to], from, subject, text, html, headers: MAIL_HEADERS }),

@@ -77,7 +77,8 @@ const UNREACHABLE: Record<Service, OutageText> = {
 const REFUSED: Readonly<Record<string, OutageText>> = {
   'mail-key-refused': {
     title: 'Your email service has refused the API key',
-    remedy: 'Enter a new key in Baton’s settings, send a test email, and check the failed messages.',
+    remedy:
+      'Send a test email from Baton’s settings to read why. Correct that or enter a new key, and check the failed messages.',
   },
   'slack-stalled': {
     title: 'Slack hasn’t accepted messages',

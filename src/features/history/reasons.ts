@@ -24,7 +24,7 @@ const AT_THE_TIME: Readonly<Record<string, string>> = {
   'no-channel': `No channel was chosen at the time. The default channel is ${IN_SETTINGS}.`,
   'no-mail-api': `Outside Slack, people without an account need an email service, and the site had none at the time. It is set up ${IN_SETTINGS}.`,
   'needs-mail-api': `Jira sends email only about a work item, and the site had no email service at the time. It is set up ${IN_SETTINGS}.`,
-  'mail-key-refused': `The email service didn’t accept its key at the time. If it still doesn’t, enter a new one ${IN_SETTINGS}.`,
+  'mail-key-refused': `The email service didn’t accept its key at the time. If it still doesn’t, check the key and its limits there, or enter a new one ${IN_SETTINGS}.`,
 };
 
 /** For records of past messages, which are still read after the repair. Until then, Health says what to do. */

@@ -4,6 +4,7 @@ import { type Answer, answered } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
 import { call } from '../call';
 import type { Services } from '../module';
+import { checkMailSettings } from './check-settings';
 import type { MailView } from './contract';
 import type { MailAdmin } from './mail-admin';
 import { createMailAdmin, saveInput } from './mail-admin';
@@ -25,6 +26,7 @@ export function createMailCalls({ mail, listNeedingMail, logChange }: Deps) {
       },
     }),
 
+    /** Saves only settings that the service has accepted. */
     'mail/save': call({
       access: 'admin',
       input: saveInput,
@@ -42,7 +44,12 @@ export function createMailCalls({ mail, listNeedingMail, logChange }: Deps) {
 export function openMailCalls(services: Services, listNeedingMail: Deps['listNeedingMail']) {
   const fetchAddress = async (id: AccountId) => (await services.jira.fetchEmails([id]))?.get(id);
   return createMailCalls({
-    mail: createMailAdmin({ ...services, settings: services.mailSettings, fetchAddress }),
+    mail: createMailAdmin({
+      ...services,
+      settings: services.mailSettings,
+      fetchAddress,
+      checkSettings: (settings) => checkMailSettings(services, settings),
+    }),
     logChange: (by, lines) => logChange(services, by, lines),
     listNeedingMail,
   });

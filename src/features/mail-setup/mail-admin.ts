@@ -3,11 +3,12 @@ import type { ChangeLine } from '../../base/ledger/change-log';
 import type { Answer } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
 import { PermanentError, TransientError, UnknownOutcomeError } from '../../base/shared/errors';
-import type { MailApi } from '../../clients/mail/mail-api';
+import { type MailApi, waitReasonOf } from '../../clients/mail/mail-api';
 import {
   MAIL_PROVIDERS,
   type MailSettings,
   type MailSettingsStore,
+  type NewMailSettings,
   parseMailAddress,
 } from '../../clients/mail/mail-settings';
 import { explanationOf, quoteRefusal } from '../../messaging/core/explanation';
@@ -18,6 +19,8 @@ import type { MailView } from './contract';
 type Deps = {
   settings: MailSettingsStore;
   mail: MailApi;
+  /** Throws if the service doesn't accept an email with these settings. */
+  checkSettings: (settings: NewMailSettings) => Promise<void>;
   /** Returns undefined if the product doesn't share the address. */
   fetchAddress: (accountId: AccountId) => Promise<string | undefined>;
   correlation: string;
@@ -54,7 +57,7 @@ const TEST_MAIL = frameMail({
 });
 
 /** Backs the email settings page. Callers must first check that the person is an admin. */
-export function createMailAdmin({ settings, mail, fetchAddress, correlation }: Deps) {
+export function createMailAdmin({ settings, mail, checkSettings, fetchAddress, correlation }: Deps) {
   async function save(
     input: z.output<typeof saveInput>,
     onSaved?: (lines: readonly ChangeLine[]) => Promise<void>,
@@ -66,6 +69,8 @@ export function createMailAdmin({ settings, mail, fetchAddress, correlation }: D
     // Reuse the stored key only if the provider is unchanged, so that it is never sent to a different service.
     const apiKey = input.apiKey === '' && stored?.provider === provider ? stored.apiKey : input.apiKey;
     if (apiKey === '') return { ok: false, error: 'Enter the API key of the email service.', field: 'apiKey' };
+    const refusal = await checkSettings({ provider, from, apiKey }).then(() => undefined, toRefusedSave);
+    if (refusal !== undefined) return refusal;
     const saved = await settings.save({ provider, from, apiKey });
     await onSaved?.(changesBetween(stored, saved));
     return { ok: true, value: toView(saved) };
@@ -111,6 +116,22 @@ function toView(settings: MailSettings | undefined): MailView {
   return { configured: true, provider, from, changedAt };
 }
 
+/** These refusals end without a change in Baton: the plan is used up, or Postmark has yet to approve the account. */
+const areSettingsRight = (error: unknown): boolean =>
+  waitReasonOf(error) === 'mail-plan-used' || (error instanceof PermanentError && error.code === 'postmark-412');
+
+function toRefusedSave(error: unknown): Answer<never> | undefined {
+  if (areSettingsRight(error)) return undefined;
+  if (error instanceof TransientError || error instanceof UnknownOutcomeError) {
+    return {
+      ok: false,
+      error: 'The email service is busy or can’t be reached, so Baton couldn’t test the key. Try again in a minute.',
+    };
+  }
+  const isAboutKey = error instanceof PermanentError && error.code === 'mail-key-refused';
+  return { ok: false, error: toProblem(error), field: isAboutKey ? 'apiKey' : undefined };
+}
+
 function toProblem(error: unknown): string {
   if (error instanceof TransientError && error.message === 'mail-plan-used') {
     return 'The plan of your email service is used up. Upgrade it there, or wait until it is renewed. Baton tries waiting emails again every four hours.';
@@ -120,14 +141,17 @@ function toProblem(error: unknown): string {
     return 'The email service didn’t answer. The email may still have gone out: check your inbox before you try again.';
   }
   if (!(error instanceof PermanentError)) throw error;
-  switch (error.code) {
+  const quote = quoteRefusal({ reason: error.code, explanation: explanationOf(error) });
+  return [refusalText(error.code), quote].join(' ').trim();
+}
+
+function refusalText(code: string): string {
+  switch (code) {
     case 'no-mail-api':
       return 'No email service is set up yet. Choose one and enter its API key.';
     case 'mail-key-refused':
-      return 'The email service doesn’t accept the API key. Copy it again from its settings.';
-    default: {
-      const quote = quoteRefusal({ reason: error.code, explanation: explanationOf(error) });
-      return [mailRefusalText(error.code) ?? `It was refused: ${error.code}.`, quote].join(' ').trim();
-    }
+      return 'The email service doesn’t accept the API key. Check the key and its limits there.';
+    default:
+      return mailRefusalText(code) ?? `It was refused: ${code}.`;
   }
 }

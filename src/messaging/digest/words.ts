@@ -94,6 +94,7 @@ const REASONS: Readonly<Record<Reason, string>> = {
 const MAIL_REASONS: Readonly<Record<Reason, string>> = {
   'answer-not-seen': 'The email wasn’t confirmed.',
   'mail-not-reached': 'The email service wasn’t reachable.',
+  'jira-mail-off': 'It couldn’t go by email, because outgoing mail is turned off in Jira.',
   'no-mail-api': 'It couldn’t go by email, because no email service is set up here.',
   'no-email': 'It couldn’t go by email, because Atlassian gives no address for you.',
 };

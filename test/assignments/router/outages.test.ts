@@ -93,7 +93,7 @@ describe('an offer that runs out', () => {
     const desk = await givenAna();
     desk.sandbox.faults.add([
       { at: 'slack:chat.postMessage', kind: 'slack-error', error: 'channel_not_found' },
-      { at: 'jira:POST /rest/api/3/issue/{id}/notify', kind: 'server-error', status: 403 },
+      { at: 'jira:POST /rest/api/3/issue/{id}/notify', kind: 'server-error', status: 400 },
       { at: 'mail:*', kind: 'server-error', status: 400 },
     ]);
     const id = await desk.report();

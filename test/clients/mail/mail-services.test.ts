@@ -117,3 +117,18 @@ it('delivers only one email per idempotency key through Resend', async () => {
 
   expect(mailbox.all()).toHaveLength(1);
 });
+
+it.each(MAIL_PROVIDERS)('waits for a larger plan if the emulated %s has used it up', async (provider) => {
+  const { api, mailbox } = given(provider);
+  mailbox.setAccountTrouble('plan-used');
+
+  await expect(api.send(mail)).rejects.toMatchObject({ name: 'TransientError', message: 'mail-plan-used' });
+});
+
+it.each(MAIL_PROVIDERS)('keeps the words in which the emulated %s refuses a key', async (provider) => {
+  const refusal = await given(provider, 'wrong')
+    .api.send(mail)
+    .catch((error) => error);
+
+  expect(explanationOf(refusal)).toMatch(/API token|API key|authorization grant/);
+});

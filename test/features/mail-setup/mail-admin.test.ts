@@ -28,7 +28,16 @@ function given({ address = 'ada@lighthouse.example', refuses }: { address?: stri
       sent.push(each);
     },
   };
-  const admin = createMailAdmin({ settings, mail, fetchAddress: async () => address, correlation: 'c-1' });
+  async function checkSettings(): Promise<void> {
+    if (refuses !== undefined) throw refuses;
+  }
+  const admin = createMailAdmin({
+    settings,
+    mail,
+    checkSettings,
+    fetchAddress: async () => address,
+    correlation: 'c-1',
+  });
   const calls = createMailCalls({ mail: admin, listNeedingMail: async () => [], logChange: async () => {} });
   const save = (payload: unknown) => calls['mail/save'](ADMIN, payload);
   return { admin: { ...admin, save }, sent, settings, again: () => createMailSettings({ store, clock }) };
@@ -74,6 +83,25 @@ it.each([
   expect(refused).toBeInstanceOf(InvalidInputError);
   expect(refused).toMatchObject({ issues: [{ field }] });
   expect(await again().load()).toBeUndefined();
+});
+
+it.each([
+  ['the key is wrong', new PermanentError('mail-key-refused'), 'apiKey', 'doesn’t accept the API key'],
+  ['the sender is refused', new PermanentError('postmark-400'), undefined, 'hasn’t verified the sender'],
+  ['the service is busy', new TransientError('mail-rate-limited'), undefined, 'couldn’t test the key'],
+  ['the service does not respond', new UnknownOutcomeError('mail-unanswered'), undefined, 'couldn’t test the key'],
+])('saves nothing if %s', async (_what, refuses, field, words) => {
+  const { admin, again } = given({ refuses });
+
+  expect(await admin.save(input)).toEqual({ ok: false, field, error: expect.stringContaining(words) });
+  expect(await again().load()).toBeUndefined();
+});
+
+it.each([
+  ['the plan is used up', new TransientError('mail-plan-used')],
+  ['the account may send only to its own domain so far', new PermanentError('postmark-412')],
+])('saves a key that the service knows, although %s', async (_what, refuses) => {
+  expect(await given({ refuses }).admin.save(input)).toMatchObject({ ok: true });
 });
 
 it('sends a test message to the caller', async () => {

@@ -92,7 +92,7 @@ describe('the evidence of a message', () => {
     const { id: approvalId } = accepted(await story.decide('ben', 'approve'));
 
     expect(await lastingTexts('SHOP-1')).toContainEqual(
-      expect.stringMatching(/Ben Castle: Failed\. .*Jira doesn’t allow/),
+      expect.stringMatching(/Ben Castle: Failed\. .*Jira refused it/),
     );
     expect(parse((await exported(story, { format: 'csv' })).text, { bom: true, columns: true })).toContainEqual(
       expect.objectContaining({ Recipient: 'Ben Castle', Delivery: 'Failed', 'Recipient ID': ben.accountId }),

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { revokeMailKey } from '../../support/failed-messages';
 import { accepted, openStory, PEOPLE, type Story, step } from '../../support/story';
 
 const POST = 'slack:chat.postMessage';
@@ -65,7 +66,7 @@ it('detects an outage that began before the recipient was looked up', async () =
 });
 
 it('notifies the contacts in Slack when the mail service rejects the API key', async () => {
-  await story.admin('mail/save', { provider: 'postmark', apiKey: 'wrong', from: 'baton@example.com' });
+  await revokeMailKey(story);
   await story.admin('mail/test');
   await story.hours(5);
 
@@ -73,7 +74,7 @@ it('notifies the contacts in Slack when the mail service rejects the API key', a
 });
 
 it('reports an outage if Slack doesn’t accept an alert', async () => {
-  await story.admin('mail/save', { provider: 'postmark', apiKey: 'wrong', from: 'baton@example.com' });
+  await revokeMailKey(story);
   await story.admin('mail/test');
   story.sandbox.faults.add([POST, 'slack:auth.test'].map((at) => ({ at, kind: 'server-error', times: 999 })));
   await story.hours(5);

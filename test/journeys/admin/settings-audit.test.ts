@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { SANDBOX_MAIL_KEY } from '../../../sandbox/mail/api';
 import { accepted, openStory, PEOPLE, type Story, step } from '../../support/story';
 
 let story: Story;
@@ -39,8 +40,8 @@ it('logs each changed field of a definition, and logs when the definition is arc
 });
 
 it('logs changes to tokens, mail settings and retention, without any secrets', async () => {
-  await change('mail/save', { provider: 'resend', apiKey: 'first-key', from: 'old@example.com' });
-  await change('mail/save', { provider: 'resend', apiKey: 'second-key', from: 'new@example.com' });
+  await change('mail/save', { provider: 'sendgrid-eu', apiKey: SANDBOX_MAIL_KEY, from: 'old@example.com' });
+  await change('mail/save', { provider: 'sendgrid-eu', apiKey: `${SANDBOX_MAIL_KEY}-eu`, from: 'new@example.com' });
   const { id } = accepted(await change('api/add-token', { name: 'CI', scopes: ['approvals:read'], days: 30 }));
   await change('api/remove-token', { id });
   await change('retention/save', { days: 90 });
@@ -52,5 +53,5 @@ it('logs changes to tokens, mail settings and retention, without any secrets', a
     ['Sender of emails', 'old@example.com', 'new@example.com'],
     ['API key of the email service', undefined, 'replaced'],
   ]);
-  expect(JSON.stringify(story.stored('audit'))).not.toMatch(/first-key|second-key|baton_/);
+  expect(JSON.stringify(story.stored('audit'))).not.toMatch(new RegExp(`${SANDBOX_MAIL_KEY}|baton_`));
 });

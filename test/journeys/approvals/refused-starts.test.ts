@@ -5,7 +5,7 @@ import type { SandboxOptions } from '../../../sandbox/model';
 import { DAY_MS } from '../../../src/base/shared/durations';
 import { MAX_PAGE_MB } from '../../../src/site/subjects/core/model';
 import { defineLegal, importItems } from '../../support/bulk-change';
-import { whileRefused } from '../../support/failed-messages';
+import { revokeMailKey, whileRefused } from '../../support/failed-messages';
 import { pageIdAt, worldWithHandbook } from '../../support/handbook';
 import { wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, type PersonName, type Story, step } from '../../support/story';
@@ -52,7 +52,7 @@ async function productsOfNotices(): Promise<string[]> {
 
 /** With a key that the email service refuses, no route is left. */
 async function failToTellCleo(): Promise<void> {
-  await story.admin('mail/save', { provider: 'postmark', apiKey: 'wrong', from: 'b@example.com' });
+  await revokeMailKey(story);
   await whileRefused(story, label);
 }
 

@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { HOUR_MS } from '../../../src/base/shared/durations';
 import { DEFAULT_SETTINGS } from '../../../src/messaging/workspaces/settings';
+import { revokeMailKey } from '../../support/failed-messages';
 import { wordsOf } from '../../support/slack-reading';
 import {
   accepted,
@@ -58,7 +59,7 @@ describe('automatic approval at the deadline', () => {
     ['Jira doesn’t confirm the email', step(['ben', 'dev']), 502],
     ['the email service refuses the email', step([], external), 403],
   ])('is skipped, with an immediate warning to the requester, if %s', async (_name, only, status) => {
-    accepted(await story.admin('mail/save', { provider: 'postmark', apiKey: 'wrong', from: 'baton@example.com' }));
+    await revokeMailKey(story);
     story.sandbox.faults.add([
       { at: 'jira:POST /rest/api/3/issue/{id}/notify', kind: 'server-error', status, times: 2 },
     ]);

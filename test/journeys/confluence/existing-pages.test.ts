@@ -4,7 +4,7 @@ import { ENGINEERING } from '../../../sandbox/world/pages';
 import { DAY_MS } from '../../../src/base/shared/durations';
 import { entriesOf } from '../../support/audit-export';
 import { watchHours } from '../../support/bulk-change';
-import { whileRefused } from '../../support/failed-messages';
+import { revokeMailKey, whileRefused } from '../../support/failed-messages';
 import { type Handbook, OWNER_STEP, openHandbook, pageIdAt } from '../../support/handbook';
 import { inConfluenceSpace } from '../../support/space-admins';
 import { accepted, PEOPLE, type Place, step } from '../../support/story';
@@ -275,7 +275,7 @@ describe('the end of a run', () => {
 
   it('shows as failed in History, and can be resent until the next run starts', async () => {
     book = await openHandbook(1);
-    await book.admin('mail/save', { provider: 'postmark', apiKey: 'wrong', from: 'baton@example.com' });
+    await revokeMailKey(book);
     for (const _run of [1, 2]) await whileRefused(book, () => book.begin(1, { ids: ['999'] }));
     const failed = await book.history('dead');
     const row = { label: 'Finished starting approvals', subject: 'Handbook', recipient: CLEO };

@@ -169,7 +169,7 @@ export const ASSIGNMENT_ENDINGS: Readonly<Record<string, Endings>> = {
       const desk = await givenDesk();
       desk.sandbox.faults.add([
         { at: 'slack:chat.postMessage', kind: 'slack-error', error: 'user_disabled' },
-        { at: 'jira:POST /rest/api/3/issue/{id}/notify', kind: 'server-error', status: 403 },
+        { at: 'jira:POST /rest/api/3/issue/{id}/notify', kind: 'server-error', status: 400 },
       ]);
       const id = await desk.report();
       await desk.story.settle(6);

@@ -162,7 +162,7 @@ describe('a notice about a state', () => {
   it('is resolved when an approver who wasn’t reached decides, and returns if they undo that', async () => {
     await story.define('Go', [step(['dev', 'ben'])]);
     story.sandbox.faults.add([
-      { at: 'jira:POST /rest/api/3/issue/{id}/notify', kind: 'server-error', status: 403, times: 99 },
+      { at: 'jira:POST /rest/api/3/issue/{id}/notify', kind: 'server-error', status: 400, times: 99 },
     ]);
     await story.start('Go');
 

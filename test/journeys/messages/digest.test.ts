@@ -1,6 +1,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import type { NotificationPage } from '../../../src/app/contract';
 import { DAY_MS } from '../../../src/base/shared/durations';
+import { revokeMailKey } from '../../support/failed-messages';
 import { wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, type PersonName, type Story, step } from '../../support/story';
 
@@ -35,7 +36,7 @@ it('shows the result of each digest in the history, and notes who has the digest
 });
 
 it('shows a digest that failed in both Slack and email, and doesn’t offer to resend it', async () => {
-  accepted(await story.admin('mail/save', { provider: 'postmark', apiKey: 'wrong', from: 'baton@example.com' }));
+  await revokeMailKey(story);
   await story.settle(11);
 
   expect(accepted(await story.admin('notifications/get', (await digestsOf('dev')).rows[0]))).toMatchObject({

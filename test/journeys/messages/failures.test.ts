@@ -73,7 +73,7 @@ describe('an email that Jira doesn’t confirm', () => {
 describe('an approver whom no route reaches', () => {
   beforeEach(async () => {
     await story.define('Go', [step(['dev'])]);
-    refuse(NOTIFY, 403);
+    refuse(NOTIFY, 400);
   });
 
   it('is reported once to the requester, with both reasons', async () => {
@@ -81,7 +81,7 @@ describe('an approver whom no route reaches', () => {
     await story.settle(15);
 
     expect(textsTo('ada', /Request not delivered/)).toEqual([
-      expect.stringMatching(/couldn’t reach Dev Ellis.*No Slack user.*Jira doesn’t allow/s),
+      expect.stringMatching(/couldn’t reach Dev Ellis.*No Slack user.*Jira refused it/s),
     ]);
   });
 
@@ -143,7 +143,7 @@ describe('a delegate whom no route reaches', () => {
     accepted(
       await story.own('delegations/save', 'ben', { from, until: from + 86_400_000, definitions: 'all', to: [dev] }),
     );
-    refuse(NOTIFY, 403);
+    refuse(NOTIFY, 400);
     await story.start('Go');
     await story.settle(15);
     expect(await story.history('dead')).toHaveLength(1);
@@ -173,7 +173,7 @@ describe('a warning that was dropped while the approval could still be undone', 
   });
 
   it('is sent after the undo, if an approver wasn’t reached', async () => {
-    refuse(NOTIFY, 403);
+    refuse(NOTIFY, 400);
     await approveAndUndo(/Request not delivered/);
 
     expect(textsTo('ada', /Request not delivered/)).toHaveLength(1);
@@ -191,14 +191,14 @@ describe('a warning that was dropped while the approval could still be undone', 
 it('notifies the requester if a vote’s moderator can’t be reached by any route', async () => {
   const vote = { options: [{ name: 'Monday' }, { name: 'Friday' }], moderator: PEOPLE.dev.accountId };
   await story.define('Day', [step(['ben'], { vote })]);
-  refuse(NOTIFY, 403);
+  refuse(NOTIFY, 400);
   await story.start('Day');
 
   await story.decide('ben', 'vote', { options: [0] });
   await story.settle(15);
 
   expect(textsTo('ada', /All votes are in/)).toEqual([
-    expect.stringMatching(/couldn’t reach Dev Ellis.*close the vote.*No Slack user.*Jira doesn’t allow/s),
+    expect.stringMatching(/couldn’t reach Dev Ellis.*close the vote.*No Slack user.*Jira refused it/s),
   ]);
 });
 
@@ -222,7 +222,7 @@ describe('a property that Jira refuses', () => {
     story.sandbox.clock.advance(10 * 86_400_000);
     // The first summary covers everything that is stored, so this has to be the second.
     await story.define('Other', [step(['dev'])]);
-    refuse(NOTIFY, 403, 1);
+    refuse(NOTIFY, 400, 1);
     await story.start('Other', { place: SHOP_2 });
     await story.hours(26);
     refuse(PROPERTY, 403);
@@ -446,7 +446,7 @@ it.each([
   await desk.rules([{ pool: await desk.pool() }]);
   desk.sandbox.faults.add([
     { at: 'slack:chat.postMessage', kind: 'slack-error', error: 'user_disabled' },
-    { at: NOTIFY, kind: 'server-error', status: 403 },
+    { at: NOTIFY, kind: 'server-error', status: 400 },
   ]);
 
   for (let created = 0; created < count; created += 1) await desk.create();
@@ -454,9 +454,7 @@ it.each([
 
   const warnings = desk.told('lea').filter((text) => text.startsWith('Assignee not reached'));
   await desk.sandbox.close();
-  expect(warnings).toEqual([
-    expect.stringMatching(new RegExp(`${about}.*couldn’t reach Ana.*Jira doesn’t allow`, 's')),
-  ]);
+  expect(warnings).toEqual([expect.stringMatching(new RegExp(`${about}.*couldn’t reach Ana.*Jira refused it`, 's'))]);
 });
 
 describe('an email that Jira answers with 503', () => {

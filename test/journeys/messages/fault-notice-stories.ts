@@ -158,7 +158,7 @@ export const FAULT_ENDINGS: Partial<Record<Topic, Endings>> = {
   'not-delivered': endingsOf(
     'ada',
     'Request not delivered',
-    requested({ steps: [step(['dev'])] }, refuse('notify', 403)),
+    requested({ steps: [step(['dev'])] }, refuse('notify', 400)),
     {
       'the request is resent': resend,
       'an edit outdates the approval': rename,
@@ -171,7 +171,7 @@ export const FAULT_ENDINGS: Partial<Record<Topic, Endings>> = {
   'moderator-not-reached': endingsOf(
     'ada',
     'Request not delivered',
-    requested(moderatedBy(DEV), refuse('notify', 403), vote),
+    requested(moderatedBy(DEV), refuse('notify', 400), vote),
     {
       ...VOTE_ENDS,
       'the message is resent': resend,

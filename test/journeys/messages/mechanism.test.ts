@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Answer, Mechanism, OwnMechanismView } from '../../../src/app/contract';
-import { whileRefused } from '../../support/failed-messages';
+import { revokeMailKey, whileRefused } from '../../support/failed-messages';
 import {
   accepted,
   openStory,
@@ -158,10 +158,10 @@ describe('a person’s own choice of delivery method', () => {
   );
 
   it.each([
-    ['slack', { kind: 'server-error', status: 403 }, [1, 0]],
+    ['slack', { kind: 'server-error', status: 400 }, [1, 0]],
     ['slack', { kind: 'timeout', effect: 'after' }, [1, 1]],
     ['slack', { kind: 'timeout', effect: 'before' }, [1, 0]],
-    ['email', { kind: 'server-error', status: 403 }, [1, 0]],
+    ['email', { kind: 'server-error', status: 400 }, [1, 0]],
   ] as const)(
     'falls back to Slack on a site that uses %s: after the email fault %j, [Slack, email] counts are %j',
     async (usual, fault, counts) => {
@@ -211,8 +211,7 @@ describe('a person’s own choice of delivery method', () => {
     await choose(story, 'ben', 'email');
     accepted(await story.own('digest/save', 'ben', { at: '19:03', days: [1], timeZone: 'Asia/Tokyo' }));
     await story.report();
-    const wrongKey = { provider: 'resend', apiKey: 're_0123456789abcdef', from: 'baton@lighthouse.example' };
-    accepted(await story.admin('mail/save', wrongKey));
+    await revokeMailKey(story);
     await story.settle(21);
 
     expect(receivedCounts(story, 'ben')).toEqual([inSlack, 1]);

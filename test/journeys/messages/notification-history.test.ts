@@ -249,13 +249,6 @@ describe('a replay', () => {
 
   it('leaves out an email that the mail service never confirmed', async () => {
     const story = await openStory();
-    accepted(
-      await story.admin('mail/save', {
-        provider: 'resend',
-        apiKey: 're_0123456789abcdef',
-        from: 'baton@lighthouse.example',
-      }),
-    );
     story.sandbox.faults.add([{ at: 'egress:*', kind: 'server-error', times: 99 }]);
     await story.start('Supplier contract', { place: RETURN_POLICY });
     await story.settle();

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_SETTINGS } from '../../../src/messaging/workspaces/settings';
 import { APP_ID } from '../../support/atlassian-twins';
+import { revokeMailKey } from '../../support/failed-messages';
 import { slackUser } from '../../support/help-desk';
 import { type AskedOutsider, type Asking, adfOf, askOutsider, OUTSIDERS } from '../../support/outsiders';
 import { actionsOf, buttonsOf, wordsOf } from '../../support/slack-reading';
@@ -17,12 +18,10 @@ const remind = ({ story, place, after }: AskedOutsider) => after(story.act('ben'
 
 const removeService = ({ sandbox: { kvs, world } }: Story) =>
   kvs.handle(world.site.installationId, '/api/v1/secret/delete', { key: 'mail' });
-const spoilKey = async (story: Story) =>
-  accepted(await story.admin('mail/save', { provider: 'postmark', apiKey: 'wrong', from: 'baton@example.com' }));
 
 describe.each([
   ['no email service', removeService, []],
-  ['a failing email service', spoilKey, [true]],
+  ['a failing email service', revokeMailKey, [true]],
 ])('a person without an account, on a site with %s', (_name, prepare, failedAreCopies) => {
   const ask = (asking: Asking = {}) =>
     askOutsider('pat', {

@@ -95,7 +95,7 @@ describe('an open request', () => {
     ['was emailed', []],
     [
       'couldn’t be emailed',
-      [{ at: 'jira:POST /rest/api/3/issue/{id}/notify', kind: 'server-error', status: 403, times: 9 }],
+      [{ at: 'jira:POST /rest/api/3/issue/{id}/notify', kind: 'server-error', status: 400, times: 9 }],
     ],
   ] as const)('can be decided in its old message once Slack is back, if it %s', async (_name, faults) => {
     const story = await ask();

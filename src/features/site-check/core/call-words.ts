@@ -131,7 +131,8 @@ const JIRA: Record<JiraOperation, Words> = {
     row: 'writes',
     action: 'send email through Jira',
     loss: 'email',
-    remedy: 'Turn on outgoing mail in Jira, or add an email service under Slack and email.',
+    remedy:
+      'Turn on outgoing mail in Jira. Until then, Baton uses the email service, if one is set up under Slack and email.',
   },
   'set-app-field': { row: 'writes', action: 'set the field “Baton approval”', loss: 'states' },
   'set-app-property': { row: 'writes', action: 'show Approvals in the portal', loss: 'portal' },

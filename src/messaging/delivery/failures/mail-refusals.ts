@@ -9,7 +9,6 @@ const REFUSALS: Readonly<Record<string, string>> = {
   'postmark-300': 'Postmark doesn’t accept the sender’s or the recipient’s address. Check both.',
   'postmark-400': unverified('Postmark'),
   'postmark-401': unverified('Postmark'),
-  'postmark-405': 'Your Postmark account has no credits left. Buy more there.',
   'postmark-406':
     'Postmark blocks this address, because an earlier email bounced or was reported as spam. Check the address, then reactivate it in Postmark, under Suppressions.',
   'postmark-412':

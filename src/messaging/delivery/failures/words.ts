@@ -108,11 +108,13 @@ const REASON_TEXTS: Record<string, string> = {
   'needs-mail-api':
     'Jira sends email only about a work item. Choose an email service in Baton’s settings, under Slack and email.',
   'mail-key-refused':
-    'The email service doesn’t accept its key. Enter a new one in Baton’s settings, under Slack and email.',
+    'The email service doesn’t accept its key. Check the key and its limits there, or enter a new one in Baton’s settings, under Slack and email.',
   'mail-plan-used': 'The plan of your email service is used up. Upgrade it there; Baton tries again every four hours.',
   'mail-rate-limited': 'The email service asked Baton to slow down.',
   'mail-unanswered': 'The email service didn’t answer, so the email wasn’t sent a second time.',
   'jira-mail-unanswered': 'Jira didn’t confirm the email. It may have arrived, so it wasn’t repeated.',
+  'jira-mail-off':
+    'Outgoing mail is turned off in Jira. A Jira admin can turn it on. Without it, Baton needs an email service, and this person’s address.',
   'mail-not-reached': 'The email service couldn’t be reached.',
 
   'subject-closed': 'The work item or page was closed after the approval started.',

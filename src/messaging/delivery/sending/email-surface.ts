@@ -1,6 +1,7 @@
 import { type AccountId, isExternal, type PersonId } from '../../../base/shared/brand';
 import { PermanentError, unlessRefused } from '../../../base/shared/errors';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
+import type { Mail } from '../../../clients/mail/mail-api';
 import type { Subjects } from '../../../site/subjects/subjects';
 import { REMINDED_IN_COMMENT } from '../../core/model';
 import { accessIn } from '../../core/stored-access';
@@ -28,8 +29,15 @@ export function createEmailSurface({ jira, mail, subjects, confluence }: Deps): 
     if (snapshot.subject.kind === 'page') return sendAboutPage(context, recipient);
     // Jira would accept this email and silently drop it.
     if (accessIn(row) === 'no') throw new PermanentError('reader-without-access');
-    await sendThroughJira(recipient, await snapshot.texts.email(context), snapshot.subject.id);
+    await sendAboutWorkItem(context, recipient, await snapshot.texts.email(context), snapshot.subject.id);
   };
+
+  /** Once the email service has taken over from Jira and not answered, only it can tell whether the email went out. */
+  function sendAboutWorkItem({ row }: DeliveryContext, to: AccountId, email: Mail, workItem: string): Promise<void> {
+    const isLeftWithService = row.unanswered && !row.isUnconfirmedByJira;
+    const { key } = row;
+    return isLeftWithService ? sendEmail(to, email, { key }) : sendThroughJira(to, email, { key, workItem });
+  }
 
   /** External approvers and outsiders can't open the subject, so only the email service reaches them. */
   async function sendToExternal(context: DeliveryContext, recipient: PersonId): Promise<void> {
@@ -41,7 +49,7 @@ export function createEmailSurface({ jira, mail, subjects, confluence }: Deps): 
   /** For a record without a single subject, such as a bundle. Jira can send the email if its text names a work item. */
   async function sendWithoutSubject(context: DeliveryContext, recipient: AccountId): Promise<void> {
     const { workItem, ...email } = await context.snapshot.texts.email(context);
-    if (workItem !== undefined) return sendThroughJira(recipient, email, workItem);
+    if (workItem !== undefined) return sendAboutWorkItem(context, recipient, email, workItem);
     if (!(await mail.isConfigured())) throw new PermanentError('needs-mail-api');
     await sendEmail(recipient, email, { key: context.row.key });
   }

@@ -62,8 +62,27 @@ type EmailOptions = { readonly key: string; readonly workItem?: string };
 export function createEmailSender({ jira, mail }: EmailSenderDeps) {
   const fetchAddress = async (to: PersonId) => (isExternal(to) ? emailOf(to) : (await jira.fetchEmails([to]))?.get(to));
 
-  /** Jira only sends email about a work item, and only to an account that can see it. */
-  const sendThroughJira = (to: AccountId, email: Mail, workItem: string) => jira.notify(workItem, to, email);
+  /** Undefined if the site has no email service, or the person's address is unknown. */
+  async function prepareForService(to: PersonId, email: Mail, key: string): Promise<Send | undefined> {
+    const address = (await mail.isConfigured()) ? await fetchAddress(to) : undefined;
+    return address ? () => mail.send({ ...email, to: address, idempotencyKey: key }) : undefined;
+  }
+
+  /**
+   * Jira only sends email about a work item, and only to an account that can see it. If its outgoing mail is off, the
+   * email service takes over.
+   */
+  async function sendThroughJira(to: AccountId, email: Mail, { key, workItem }: Required<EmailOptions>): Promise<void> {
+    try {
+      await jira.notify(workItem, to, email);
+    } catch (error) {
+      if (!isOutgoingMailOff(error)) throw error;
+      const send = await prepareForService(to, email, key);
+      if (send === undefined)
+        throw new PermanentError('jira-mail-off', { cause: error, explanation: error.explanation });
+      await send();
+    }
+  }
 
   /** Chooses a route without sending: the email service if possible, otherwise Jira if there is a work item. */
   async function prepareEmail(
@@ -71,11 +90,10 @@ export function createEmailSender({ jira, mail }: EmailSenderDeps) {
     email: Mail,
     { key, workItem }: EmailOptions,
   ): Promise<Result<Send, 'no-email' | 'no-mail-api'>> {
-    const isConfigured = await mail.isConfigured();
-    const address = isConfigured ? await fetchAddress(to) : undefined;
-    if (address) return ok(() => mail.send({ ...email, to: address, idempotencyKey: key }));
-    if (workItem !== undefined && !isExternal(to)) return ok(() => sendThroughJira(to, email, workItem));
-    return err(isConfigured ? 'no-email' : 'no-mail-api');
+    const send = await prepareForService(to, email, key);
+    if (send !== undefined) return ok(send);
+    if (workItem !== undefined && !isExternal(to)) return ok(() => sendThroughJira(to, email, { key, workItem }));
+    return err((await mail.isConfigured()) ? 'no-email' : 'no-mail-api');
   }
 
   /** Throws if there is no route to the person. */
@@ -87,5 +105,9 @@ export function createEmailSender({ jira, mail }: EmailSenderDeps) {
 
   return { prepareEmail, sendEmail, sendThroughJira };
 }
+
+/** That is the only meaning that Jira documents for a 403 to an email. */
+const isOutgoingMailOff = (error: unknown): error is PermanentError =>
+  error instanceof PermanentError && error.code === 'jira-403';
 
 export type EmailSender = ReturnType<typeof createEmailSender>;

@@ -2,7 +2,7 @@ export const mailTexts = {
   title: 'Email service',
   what: 'the email service',
   optional:
-    'Needed only for approvers with neither an Atlassian account nor Slack. Jira and Confluence tell everyone else.',
+    'Sends the emails about pages, and those to external approvers and approvers without Jira. Without a service, Baton mentions a page’s approvers in a comment. Jira sends the other emails about work items.',
   sends: (service: string, from: string) => `From ${from}, through ${service}`,
   none: 'Not set up',
   add: 'Add email service',

@@ -153,6 +153,22 @@ it.each<[string, ProductResponse, new (code: string) => Error]>([
   expect(await outcomeOf(email(contextOf()))).toBeInstanceOf(kind);
 });
 
+it.each([
+  ['the site has no email service', false],
+  ['Jira doesn’t share the address', true],
+])('names outgoing mail after a 403 if %s', async (_what, isConfigured) => {
+  const { email } = given({ status: 403, body: {} }, isConfigured);
+
+  expect(await outcomeOf(email(contextOf()))).toMatchObject({ code: 'jira-mail-off' });
+});
+
+it.each([400, 404])('doesn’t turn to the email service after a %i', async (status) => {
+  const { email, requests } = given({ status, body: {} });
+
+  expect(await outcomeOf(email(contextOf()))).toMatchObject({ code: `jira-${status}` });
+  expect(requests).toHaveLength(1);
+});
+
 it('has an unknown outcome if Jira does not respond', async () => {
   const silent = () => Promise.reject(new TransientError('jira POST was not answered'));
   const jira = createJira({ asApp: silent, asUser: silent });
