@@ -83,10 +83,15 @@ export function toRota({ timeZone, layers, holidays, imported: shifts, overrides
   };
 }
 
-/** An override replaces the first person on call or, if it comes from a swap, the person who gave the shift away. */
+/**
+ * An override replaces the first person on call or, if it comes from a swap, the person who gave the shift away. If
+ * they gave it to their own backup, the two change places, so that the shift keeps a backup.
+ */
 function applyOverride(duty: Duty, override: Override): Duty {
   const position = override.replaces === undefined ? 0 : duty.people.indexOf(override.replaces);
   if (position === -1) return duty;
-  const people = [...new Set(duty.people.toSpliced(position, 1, override.person))];
+  const { person, replaces = person } = override;
+  const exchanged = duty.people.map((id, index) => (id === person && index > position ? replaces : id));
+  const people = [...new Set(exchanged.toSpliced(position, 1, person))];
   return { ...duty, people, override: position === 0 ? override : duty.override };
 }

@@ -1,7 +1,7 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { isSameJson } from '../../../base/shared/same-json';
-import type { Override, Schedule, ShiftSwap, TimeSpan } from '../../schema/schedule-schema';
+import type { Override, Schedule, ScheduleNotice, ShiftSwap, TimeSpan } from '../../schema/schedule-schema';
 import {
   andThen,
   type CommandOf,
@@ -12,6 +12,7 @@ import {
 } from './command';
 import { isAvailable } from './coverage';
 import { LIMITS } from './limits';
+import { changeNotices, withNotices } from './notices';
 import { toRota } from './rotation';
 import { joinBy, overlap, spanOf } from './spans';
 
@@ -112,7 +113,24 @@ export function answerSwap(
   if (!areBothAvailable(swap, context)) return err('swap-not-available');
   const overrides = [...schedule.overrides, ...sidesOf(swap, context.at)];
   if (overrides.length > LIMITS.overrides) return err('too-many-overrides');
-  return ok(outdateSwaps(schedule, { next: { ...next, overrides }, events }, context));
+  const swapped = { ...next, overrides };
+  const notices = sidesOf(swap, context.at).flatMap((side) => backupNoticesFor(side, schedule, swapped, context));
+  return ok(outdateSwaps(schedule, { next: withNotices(swapped, notices), events }, context));
+}
+
+/** The swap's own messages say only who covers the shift, so someone who becomes its backup would think they are free. */
+function backupNoticesFor(
+  side: Side,
+  before: Schedule,
+  after: Schedule,
+  context: ScheduleContext,
+): readonly ScheduleNotice[] {
+  return changeNotices(before, after, { by: side.person, span: side }, context).filter(
+    (notice) =>
+      notice.topic === 'shifts-changed' &&
+      notice.to === side.replaces &&
+      notice.changes.some(({ person, isBackup }) => isBackup && person === notice.to),
+  );
 }
 
 /**

@@ -226,3 +226,23 @@ describe('a review', () => {
     expect(given.state.reviewAt).toBe(NEVER);
   });
 });
+
+describe('a swap in a schedule with backups', () => {
+  const EVENING = span('2027-02-03T18:00', '2027-02-04');
+
+  it.each([
+    ['makes the person on call the backup of their backup, and tells them', IDA, JON, [JON, IDA, KIM], [IDA]],
+    ['makes the person on call the second backup in its place', IDA, KIM, [KIM, JON, IDA], [IDA]],
+    ['frees the person on call if a colleague without a shift covers', IDA, LEO, [LEO, JON, KIM], []],
+    ['never puts a backup on call who gives their shift to the person on call', JON, IDA, [IDA, KIM], []],
+  ])('%s', (_, by, to, people, told) => {
+    const given = new GivenSchedule([IDA, JON, KIM].map((id) => layer({ people: [id] })));
+    given.run({ type: 'request-swap', by, to, span: EVENING });
+    given.run({ type: 'answer-swap', id: given.sequence, by: to, answer: 'accepted' });
+
+    expect(given.onCall('2027-02-03T20:00', '2027-02-04')).toEqual([people.join(), [IDA, JON, KIM].join()]);
+    expect(given.notices).toMatchObject(
+      told.map((person) => ({ to: person, changes: [{ ...EVENING, person, isBackup: true }] })),
+    );
+  });
+});
