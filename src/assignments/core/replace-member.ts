@@ -24,6 +24,14 @@ export const skillsToPassOn = (pool: PoolDraft, { from, to, skills }: Replacemen
   );
 };
 
+/** A member whose name is removed, but who stays through a group, keeps their skills and limits. */
+export function withKeptSettings(draft: PoolDraft, before: Pool, members: readonly AccountId[]): PoolDraft {
+  const kept = before.people
+    .filter(({ id }) => members.includes(id) && !draft.people.some((entry) => entry.id === id))
+    .map((entry): Entry => ({ ...entry, viaGroup: true }));
+  return { ...draft, people: [...draft.people, ...kept] };
+}
+
 /** Adds the person as a named member, and keeps any settings from when they were a member through a group. */
 export function withMember(pool: Pool, person: AccountId): PoolDraft {
   const existing = pool.people.find(({ id }) => id === person);

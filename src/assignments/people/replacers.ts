@@ -10,7 +10,14 @@ import type { Replacement, Replacer } from '../../features/replacement/engine';
 import type { PlaceResult } from '../../features/replacement/kinds';
 import { canLeave, isScheduled, wouldServeTwice } from '../core/on-call/replace';
 import type { PoolRole } from '../core/person-references';
-import { isMember, namedEntryOf, skillsToPassOn, withMember, withReplacedMember } from '../core/replace-member';
+import {
+  isMember,
+  namedEntryOf,
+  skillsToPassOn,
+  withKeptSettings,
+  withMember,
+  withReplacedMember,
+} from '../core/replace-member';
 import { previewLeaving } from '../definition/effects';
 import type { StoredPool } from '../definition/pools';
 import { MAX_MEMBERS } from '../schema/limits';
@@ -107,7 +114,14 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
   /** Returns false if someone else saved the pool first. */
   async function save({ pool, revision }: StoredPool, draft: PoolDraft, by: AccountId): Promise<boolean> {
     const members = await fetchMembersAfter(pool, draft);
-    return (await pools.save({ draft, members, by, opened: { id: pool.id, revision } })).ok;
+    return (
+      await pools.save({
+        draft: withKeptSettings(draft, pool, members),
+        members,
+        by,
+        opened: { id: pool.id, revision },
+      })
+    ).ok;
   }
 
   /**

@@ -10,12 +10,13 @@ import { call, parsedLater } from '../../features/call';
 import { refuseOlderVersion } from '../../site/people/newer-version';
 import { detachHolder } from '../core/choose/leaving';
 import { isUsableIn } from '../core/choose/usable';
+import { withKeptSettings } from '../core/replace-member';
 import { begin } from '../core/transition';
 import { type PoolEffects, previewArchiving, previewLeaving } from '../definition/effects';
 import type { PoolRefusal, StoredPool } from '../definition/pools';
 import { NOT_SPACE_ADMIN } from '../definition/rights';
 import { MAX_MEMBERS, MAX_POOLS } from '../schema/limits';
-import { type Pool, poolId } from '../schema/pool-schema';
+import { type Pool, type PoolDraft, poolId } from '../schema/pool-schema';
 import { changeAbsence } from './absences';
 import type { PoolInput, PoolSummary, PoolView, RoutingCheck } from './contract';
 import type { SettingsCaller, SettingsDeps } from './deps';
@@ -72,6 +73,13 @@ function askToConfirm(effects: readonly string[], shown: readonly string[] | und
 
 const sentencesOf = ({ work, shifts }: PoolEffects): readonly string[] => [...work, ...shifts];
 
+/** A file has every member's settings, but the editor drops them with a person's name. */
+const draftToStore = (
+  { draft, members }: { draft: PoolDraft; members: readonly AccountId[] },
+  { existing }: EditTarget,
+  { isImport }: { isImport?: boolean },
+): PoolDraft => (existing === undefined || isImport ? draft : withKeptSettings(draft, existing, members));
+
 /** The calls for pools. A save fails with an error on `version` if someone else has saved a newer version. */
 export function createPoolCalls(deps: SettingsDeps) {
   const { jira, routingRights, pools, tables, profiles, poolChanged } = deps;
@@ -124,10 +132,12 @@ export function createPoolCalls(deps: SettingsDeps) {
 
   /** Returns a refusal if the caller has yet to confirm what becomes of the work and shifts of those who leave. */
   async function prepareLeaving(
-    existing: Pool,
+    { existing, revision }: EditTarget,
     members: readonly AccountId[],
     input: z.output<typeof draftInput>,
   ): Promise<Answer<never> | undefined> {
+    // A save over a newer version is refused anyway.
+    if (existing === undefined || revision !== input.version) return undefined;
     const effects = await previewLeaving(deps, existing, members, { wakesNoOne: input.isImport });
     if (!input.isImport) return askToConfirm(sentencesOf(effects), input.confirmed);
     // This precedes the save, or the router could take the work back first.
@@ -233,11 +243,10 @@ export function createPoolCalls(deps: SettingsDeps) {
         if (!target.ok) return target.error;
         const checked = await checkPool(deps, pool, { caller, ...target.value, occasion: 'save' });
         if (!checked.ok) return refusedFor(checked.error);
-        const { draft, members, warnings } = checked.value;
-        const { existing, revision } = target.value;
-        // A save over a newer version is refused below, so it has no effects.
-        const unconfirmed = existing && revision === version && (await prepareLeaving(existing, members, input));
+        const { members, warnings } = checked.value;
+        const unconfirmed = await prepareLeaving(target.value, members, input);
         if (unconfirmed) return unconfirmed;
+        const draft = draftToStore(checked.value, target.value, input);
         const opened = id === undefined ? undefined : { id, revision: version };
         const isByLead = !(await routingRights.isAdmin()) || undefined;
         const space = target.value.space?.id;

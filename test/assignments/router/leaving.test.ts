@@ -135,6 +135,30 @@ describe('other changes of a pool', () => {
     expect(effectsIn(await save(night, night.support, { groups: [] }))).toEqual(takenFrom('Ana'));
   });
 
+  it.each<[string, (night: Night) => Promise<Answer<unknown>>]>([
+    ['a save', (night) => save(night, night.support, named(DEV))],
+    [
+      'Replace everywhere',
+      (night) => {
+        const places = [{ kind: 'pool', id: night.support }];
+        return night.story.admin('replacement/start', {
+          person: ANA,
+          to: DEV,
+          places,
+          reason: 'Moves',
+          requestId: 'request-1',
+        });
+      },
+    ],
+  ])('keep the settings of a member whose name %s removes, but who stays through a group', async (_, removeName) => {
+    const ana = { id: ANA, skills: ['Finnish'], capacity: 4, sharePercent: 50 };
+    const night = await givenNight({ support: { people: [ana, { id: DEV }], groups: [SUPPORT_GROUP] } });
+    accepted(await night.after(removeName(night)));
+
+    const { draft } = accepted(await night.story.admin('pools/get', { id: night.support }));
+    expect(draft?.people).toContainEqual({ ...ana, viaGroup: true });
+  });
+
   it('are announced by Replace everywhere', async () => {
     const night = await givenNight(BY_DAY);
     await held(night, 'finn');

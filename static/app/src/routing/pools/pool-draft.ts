@@ -17,10 +17,13 @@ export const newEntry = (id: string): PoolEntry => ({ id, skills: [], sharePerce
 export const directMemberIds = ({ people }: PoolInput): readonly string[] =>
   people.filter(({ viaGroup }) => !viaGroup).map(({ id }) => id);
 
-/** Sets the individually added members. Keeps the skills and limits of remaining members and of group members. */
-export function withDirectMembers(pool: PoolInput, ids: readonly string[]): PoolInput {
+/**
+ * Sets the individually added members. A name that is removed and added again gets its `saved` skills and limits back.
+ * The save keeps those of a person who stays through a group.
+ */
+export function withDirectMembers(pool: PoolInput, ids: readonly string[], saved: readonly PoolEntry[]): PoolInput {
   const named = ids.map((id) => ({
-    ...(pool.people.find((entry) => entry.id === id) ?? newEntry(id)),
+    ...([...pool.people, ...saved].find((entry) => entry.id === id) ?? newEntry(id)),
     viaGroup: undefined,
   }));
   return { ...pool, people: [...named, ...pool.people.filter(({ id, viaGroup }) => viaGroup && !ids.includes(id))] };

@@ -23,6 +23,7 @@ export function PoolFields({ part, isOfSpace = false }: Props & { isOfSpace?: bo
   const { hours, channel } = part.value;
   const list = useAnswer('pools/list', {});
   const [savedHolidays] = useState(hours?.holidays ?? []);
+  const [savedPeople] = useState(part.value.people);
   const addedHolidays = hours?.holidays.filter((date) => !savedHolidays.includes(date)) ?? [];
   return (
     <>
@@ -35,7 +36,7 @@ export function PoolFields({ part, isOfSpace = false }: Props & { isOfSpace?: bo
         part={{
           ...member(part, 'people'),
           value: directMemberIds(part.value),
-          onChange: (ids) => part.onChange(withDirectMembers(part.value, ids)),
+          onChange: (ids) => part.onChange(withDirectMembers(part.value, ids, savedPeople)),
         }}
       />
       <div className={form.columns}>
