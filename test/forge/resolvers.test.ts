@@ -92,6 +92,7 @@ const USER_CALLS: Record<keyof UserApi, true> = {
   ...SCHEDULE_CALLS,
   'assignments/view': true,
   'assignments/act': true,
+  'assignments/candidates': true,
   'assignments/pools': true,
   'assignments/retry-write': true,
   'assignments/offers': true,

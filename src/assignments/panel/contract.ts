@@ -60,6 +60,9 @@ export type AssignmentView = {
   explanation?: Explanation;
 };
 
+/** A person who can be assigned. `backAt` is set only for a viewer who may see their absence. */
+export type CandidateView = { id: string; isAvailable: boolean; backAt?: number };
+
 export type OfferView = {
   workItemId: string;
   key: string;

@@ -26,13 +26,15 @@ import type { Assignment } from '../schema/assignment-schema';
 import type { Assignments } from '../store/assignments';
 import type { AssignmentQueries, StoredAssignment } from '../store/store';
 import { routingTask } from '../store/tasks';
-import type { AcceptedWork, AssignmentView, OpenWorkView } from './contract';
+import { type CandidateDeps, fetchCandidates } from './candidates';
+import type { AcceptedWork, AssignmentView, CandidateView, OpenWorkView } from './contract';
 import { loadLatestChoice } from './explanation';
 import { hiddenLeadTask, type LeadTaskDeps, loadLeadTasks } from './lead-tasks';
 import { canRetryWrite, toOffer, toView, untrackedAssignment } from './view';
 
 type Deps = ReaderZoneDeps &
   LeadTaskDeps &
+  CandidateDeps &
   Pick<Ports, 'store' | 'clock' | 'correlation' | 'queue' | 'isLicensed'> & {
     jira: Pick<
       Jira,
@@ -56,7 +58,8 @@ type VisibleAssignment = {
   readonly via: Product;
 };
 
-const to = z.optional(z.pipe(z.string().check(z.regex(ACCOUNT_ID, 'must name a person')), z.transform(toAccountId)));
+const account = z.pipe(z.string().check(z.regex(ACCOUNT_ID, 'must name a person')), z.transform(toAccountId));
+const to = z.optional(account);
 const reason = z.optional(z.string());
 const workItemId = z.optional(z.string().check(z.regex(/^\d{1,18}$/, 'must be the id of a work item')));
 const actInput = z.object({
@@ -70,6 +73,9 @@ const actInput = z.object({
   round: z.optional(z.number()),
   workItemId,
 });
+/** As many as a picker's search finds. */
+const MAX_CANDIDATES = 20;
+const candidatesInput = z.object({ people: z.array(account).check(z.maxLength(MAX_CANDIDATES)), workItemId });
 
 const LISTED_OFFERS = 50;
 const NOT_ROUTED = 'Baton doesn’t route this work item, or you can’t open it.';
@@ -205,6 +211,20 @@ export function createPanelCalls(deps: Deps) {
         const task = routingTask.of({ type: 'review-assignments', ids: [stored.id], reads: true, tries: 0 });
         await deps.queue.push('commands', task);
         return answered({ queued: 1 });
+      },
+    }),
+
+    /** Narrows the people whom a picker has found, for a viewer who may choose an assignee. */
+    'assignments/candidates': call({
+      access: 'user',
+      input: candidatesInput,
+      async run({ people, workItemId }, viewer): Promise<Answer<readonly CandidateView[]>> {
+        const found = await findVisible(viewer, workItemId);
+        if (found === undefined) return refused(NOT_ROUTED);
+        const { actions } = await buildView(found);
+        if (!actions.some(({ type }) => type === 'assign' || type === 'reassign'))
+          return refused('You can’t choose an assignee for this work item.');
+        return answered(await fetchCandidates(deps, found.state, people, viewer.accountId));
       },
     }),
 

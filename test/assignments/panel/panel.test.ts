@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
 import { read } from '../../support/help-desk';
-import { SHOP_2 } from '../../support/story';
+import { accepted, SHOP_2 } from '../../support/story';
 import { ACCEPT, ANA, BERT, EVA, givenDesk } from '../router/given-desk';
 
 it('offers each viewer only the actions they are allowed to take', async () => {
@@ -24,6 +24,23 @@ it('shows an absence only to the absent person, the lead and admins', async () =
   const notes = await Promise.all(['ana', 'lea', 'ada', 'bert'].map(async (name) => (await desk.notes(id, name)).ana));
 
   expect(notes).toEqual(['Away', 'Away', 'Away', 'Not available']);
+});
+
+it('offers a picker only people who can be assigned, with a first day back for those who may know it', async () => {
+  const desk = await givenDesk();
+  await desk.type('ana', 'away until friday');
+  const id = await desk.report();
+  desk.jira.deny('SHOP', 'ASSIGNABLE_USER', [EVA]);
+  desk.jira.deny('SHOP', 'ASSIGN_ISSUES', [EVA]);
+  const candidatesFor = (name: string) => desk.call(name, 'assignments/candidates', { people: [ANA, BERT, EVA] }, id);
+  const [ana, bert] = [
+    { id: ANA, isAvailable: false },
+    { id: BERT, isAvailable: true },
+  ];
+
+  expect(accepted(await candidatesFor('lea'))).toEqual([{ ...ana, backAt: expect.any(Number) }, bert]);
+  expect(accepted(await candidatesFor('bert'))).toEqual([ana, bert]);
+  expect(await candidatesFor('eva')).toMatchObject({ ok: false });
 });
 
 it('says that a member who has left is deactivated', async () => {

@@ -11,6 +11,7 @@ export const ADMIN_TRIALS: readonly Trial[] = [...ROUTING_TRIALS, ...POOL_TRIALS
 export const SMALL_ADMIN_CALLS: readonly string[] = [
   'api/add-token',
   'assignments/act',
+  'assignments/candidates',
   'assignments/pools',
   'assignments/retry-write',
   'assignments/view',

@@ -1,10 +1,13 @@
 import { type ReactElement, useState } from 'react';
-import { useAnswer } from '../api';
+import type { CandidateView } from '../../../../src/assignments/panel/contract';
+import { ask, load, useAnswer } from '../api';
 import { useAssignmentMutation } from '../assignment/act';
 import { PersonPicker } from '../people/people-picker';
 import type { ShownPerson } from '../people/person';
+import { AppError } from '../retries';
 import { assignmentTexts } from '../texts/assignment';
 import { dialogTexts as texts } from '../texts/dialog';
+import { formatDayOrInstant } from '../ui/dates';
 import { Outcome } from '../ui/feedback';
 import { SelectField } from '../ui/field';
 import { TextAreaField } from '../ui/text-area-field';
@@ -48,7 +51,7 @@ export function AssignmentDialog(props: DialogProps<'assignment'>): ReactElement
         <TargetField workItemId={workItem?.id} isHeld={isHeld} value={target} onChange={setTarget} />
       ) : null}
       {target === PERSON ? (
-        <PersonPicker label={texts.assignment.person} error={errors.to} chosen={person} onChange={setPerson} />
+        <AssigneeField workItemId={workItem?.id} error={errors.to} chosen={person} onChange={setPerson} />
       ) : null}
       <TextAreaField
         label={needsReason ? texts.reason : texts.optionalReason}
@@ -65,6 +68,41 @@ export function AssignmentDialog(props: DialogProps<'assignment'>): ReactElement
 function receiverOf(target: string, person: ShownPerson | undefined): { to?: string; pool?: string } {
   if (target === NEXT) return {};
   return target === PERSON ? { to: person?.accountId } : { pool: target };
+}
+
+type AssigneeProps = {
+  workItemId?: string;
+  error?: string;
+  chosen: ShownPerson | undefined;
+  onChange: (person: ShownPerson | undefined) => void;
+};
+
+/** Lists only people who can be assigned, and warns if the chosen one isn't available. */
+function AssigneeField({ workItemId, ...field }: AssigneeProps): ReactElement {
+  const [known, setKnown] = useState<readonly CandidateView[]>([]);
+
+  async function filter(found: readonly ShownPerson[]): Promise<readonly ShownPerson[]> {
+    if (found.length === 0) return found;
+    const input = { workItemId, people: found.map(({ accountId }) => accountId) };
+    const answer = await load(['assignments/candidates', input], () => ask('assignments/candidates', input));
+    if (!answer.ok) throw new AppError(answer.error);
+    setKnown((earlier) => [...answer.value, ...earlier]);
+    return found.filter(({ accountId }) => answer.value.some(({ id }) => id === accountId));
+  }
+
+  const { isAvailable = true, backAt } = known.find(({ id }) => id === field.chosen?.accountId) ?? {};
+  return (
+    <PersonPicker
+      {...field}
+      label={texts.assignment.person}
+      only={{ filter, noMatch: texts.assignment.noMatch }}
+      warning={
+        isAvailable
+          ? undefined
+          : texts.assignment.notAvailable(backAt === undefined ? undefined : formatDayOrInstant(backAt))
+      }
+    />
+  );
 }
 
 type TargetProps = { workItemId?: string; isHeld: boolean; value: string; onChange: (target: string) => void };

@@ -16,6 +16,8 @@ type Props = FieldProps & {
   /** Also accepts people without an account, by email address. */
   allowsAddresses?: boolean;
   warning?: string;
+  /** Keeps only some of the people whom a search finds. `noMatch` says why a search may find nobody. */
+  only?: { filter: (found: readonly ShownPerson[]) => Promise<readonly ShownPerson[]>; noMatch: string };
   typed?: TypedSearch;
   onChange: (people: ShownPerson[]) => void;
 };
@@ -26,14 +28,16 @@ const ADDRESSES = {
 };
 
 /** A picker for the people that the viewer can see in Jira or Confluence. */
-export function PeoplePicker({ chosen, allowsAddresses = false, typed, onChange, ...field }: Props) {
+export function PeoplePicker({ chosen, allowsAddresses = false, only, typed, onChange, ...field }: Props) {
   const [failure, setFailure] = useState<string>();
 
   async function load(text: string): Promise<Option[]> {
-    const found = await searchPeople(text).catch((error: unknown) => {
-      setFailure(reasonOf(error, texts.searchFailed));
-      throw error;
-    });
+    const found = await searchPeople(text)
+      .then((all) => only?.filter(all) ?? all)
+      .catch((error: unknown) => {
+        setFailure(reasonOf(error, texts.searchFailed));
+        throw error;
+      });
     setFailure(undefined);
     return found.map(toOption);
   }
@@ -41,7 +45,9 @@ export function PeoplePicker({ chosen, allowsAddresses = false, typed, onChange,
   const placeholder = allowsAddresses ? texts.typeNameOrAddress : texts.typeName;
   function noMatchText(text: string): string {
     if (text === '') return placeholder;
-    return typed?.refusal ?? (text.includes('@') && !allowsAddresses ? texts.noAddresses : texts.noMatch);
+    return (
+      typed?.refusal ?? (text.includes('@') && !allowsAddresses ? texts.noAddresses : (only?.noMatch ?? texts.noMatch))
+    );
   }
 
   return (

@@ -139,6 +139,9 @@ export const dialogTexts = {
       'take-over': (key = 'this work item') => `Take over ${key}`,
     },
     person: 'Person',
+    noMatch: 'Nobody who can be assigned in this space matches. Check the name, or ask an admin of the space.',
+    notAvailable: (back: string | undefined) =>
+      back === undefined ? 'Not available' : `Not available, back on ${back}`,
     target: 'Offer it to',
     holderStays: 'The assignee stays until someone accepts.',
     poolsFailed: 'Couldn’t load the other pools.',
