@@ -92,6 +92,7 @@ const row = z.object({
       .optional(),
     audience: z.object({ members: z.array(z.string()) }).optional(),
     lost: z.array(posted).default([]),
+    stranded: z.object({ slack: z.object({ posted: posted.optional() }) }).optional(),
     list: z.object({ posted: posted.optional() }).optional(),
     lines: z.object({ members: z.array(z.tuple([z.string(), z.boolean()])) }).optional(),
     isCopy: z.boolean().default(false),

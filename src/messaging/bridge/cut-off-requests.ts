@@ -8,11 +8,12 @@ import type { Instant, SlackTeamId } from '../../base/shared/brand';
 import { UnreadableError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import { NEVER } from '../../base/time/instant';
+import { emailCopyKey } from '../core/keys';
 import type { Notification } from '../core/model';
 import { settleExpiredClaim } from '../core/progress';
-import { isCutOff, markStranded } from '../core/stranded';
+import { isCutOff, markStranded, mayHaveEmailCopy } from '../core/stranded';
 import { toDeliveryTasks } from '../delivery/due';
-import type { NotificationStore } from '../delivery/store';
+import { type NotificationStore, notificationKey } from '../delivery/store';
 import type { Connections } from '../workspaces/connections';
 import type { ConnectionEvent } from '../workspaces/events';
 import { isUsable } from '../workspaces/model';
@@ -25,7 +26,7 @@ import { connectionTask } from './requests/tasks';
  */
 
 export type CutOffDeps = Pick<Ports, 'clock' | 'queue' | 'store' | 'log'> & {
-  notifications: Pick<NotificationStore, 'parseListed' | 'load' | 'replace'>;
+  notifications: Pick<NotificationStore, 'parseListed' | 'load' | 'loadListed' | 'replace'>;
   connections: Pick<Connections, 'findByTeam'>;
 };
 
@@ -87,15 +88,33 @@ async function findOpenRequests(
   const keys: string[] = [];
   let rowsRead = 0;
   for await (const page of queryPages(deps.store, newestFirst)) {
-    for (const row of parseReadable(deps, page)) {
+    const rows = parseReadable(deps, page);
+    const open = await dropEmailed(
+      deps,
+      rows.filter((row) => isOpenIn(team, row)),
+    );
+    for (const row of rows) {
       // Rows that were found aren't found again. The others would be read forever, unless the next step starts earlier.
       const hasReadEnough = (rowsRead >= limits.read || isTimeUp(deps.clock)) && row.createdAt < to;
       if (hasReadEnough || keys.length >= limits.found) return { keys, next: row.createdAt };
       rowsRead += 1;
-      if (isOpenIn(team, row)) keys.push(row.key);
+      if (open.includes(row)) keys.push(row.key);
     }
   }
   return { keys };
+}
+
+/** A reader whose email copy has arrived still has a way to answer. */
+async function dropEmailed(
+  { notifications }: CutOffDeps,
+  rows: readonly Notification[],
+): Promise<readonly Notification[]> {
+  const copyKeyOf = (row: Notification): string => notificationKey(row.record, emailCopyKey(row));
+  const keys = rows.filter(mayHaveEmailCopy).map(copyKeyOf);
+  if (keys.length === 0) return rows;
+  const copies = await notifications.loadListed(keys);
+  const arrived = new Set(copies.filter(({ progress }) => progress.status === 'sent').map(({ key }) => key));
+  return rows.filter((row) => !arrived.has(copyKeyOf(row)));
 }
 
 /** One unreadable row must not keep everyone else from being asked. */

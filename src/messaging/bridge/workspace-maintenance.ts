@@ -21,11 +21,12 @@ import { type ContactDeps, fetchAlertReaders, findContacts, noteVisit, rememberA
 import type { ConnectionEvent } from '../workspaces/events';
 import { createConnectionHealth } from '../workspaces/health';
 import { isUsable } from '../workspaces/model';
-import { askAgain, countOpenRequests, queueAskingAgain } from './cut-off-requests';
+import { askAgain, type CutOffDeps, countOpenRequests, queueAskingAgain } from './cut-off-requests';
 import { type LateUpdateDeps, queueLateUpdates, resumeUpdates, searchLateUpdates } from './late-updates';
 
 type Deps = Omit<AlertDeps, 'outages'> &
   LateUpdateDeps &
+  CutOffDeps &
   Omit<ContactDeps, 'audit'> & {
     connections: Connections;
     plainClientOf: (connection: Connection) => SlackClient;

@@ -2,6 +2,7 @@ import type { Instant, SlackTeamId } from '../../base/shared/brand';
 import type { SlackPair } from '../../site/people/core/model';
 import { TOLD_IN_CHANNEL } from './channel/membership';
 import { hasReachedReader, type Notification, type Reason, SLACK_COPY } from './model';
+import { readsFromOutside } from './stored-access';
 
 /**
  * Buttons in a workspace that was removed or has lost its access decide nothing. So a person who was asked only there is
@@ -29,6 +30,9 @@ export function isCutOff(row: Notification, isGone: (team: SlackTeamId) => boole
       return false;
   }
 }
+
+/** Such a reader may have the request by email too. Only the copy's own row says whether they do. */
+export const mayHaveEmailCopy = (row: Notification): boolean => row.route === 'both' || readsFromOutside(row);
 
 /** Starts a cut-off row over, so that delivery looks for its reader again. */
 export function markStranded(row: Notification, at: Instant): Notification {

@@ -60,6 +60,19 @@ describe('an open request', () => {
     expect(story.mailsTo('ben')).toHaveLength(1);
   });
 
+  it('isn’t sent again to a reader who got it both in Slack and by email', async () => {
+    const story = await openStory();
+    accepted(await story.admin('mechanism/save', { usual: 'both', allowed: [] }));
+    await story.define('Go', [step(['ben'])]);
+    await story.start('Go');
+    expect(await countOpen(story)).toEqual({ count: 0, isCut: false });
+
+    await remove(story);
+    await story.settle(2);
+
+    expect(story.mailsTo('ben')).toHaveLength(1);
+  });
+
   it('moves to another workspace, where its reader can decide', async () => {
     const story = await openStory();
     const { slack } = story.sandbox;

@@ -69,14 +69,16 @@ function named(seen: SeenMessage, { cases, records }: Pick<Evidence, 'cases' | '
 type MessageRef = { readonly channel: string; readonly ts: string };
 
 export const rowAt = ({ records }: { readonly records: Pick<Records, 'rows'> }, at: MessageRef) =>
-  records.rows.find((row) => [row.slack?.posted, ...row.lost].some((each) => isSame(each, at)));
+  records.rows.find((row) =>
+    [row.slack?.posted, row.stranded?.slack.posted, ...row.lost].some((each) => isSame(each, at)),
+  );
 
 /** Whether the message was replaced by a new one because Slack did not let the app update it. */
 export const isReplaced = ({ lost }: StoredRow, at: MessageRef) => lost.some((each) => isSame(each, at));
 
 /** Returns the number of messages that the row has recorded. */
-export const postsOf = ({ slack, lost, list }: StoredRow) =>
-  lost.length + ((slack?.posted ?? list?.posted) === undefined ? 0 : 1);
+export const postsOf = ({ slack, lost, list, stranded }: StoredRow) =>
+  lost.length + ((slack?.posted ?? list?.posted ?? stranded?.slack.posted) === undefined ? 0 : 1);
 
 /** Whether the row says that its recipient got an email, either as a fallback from Slack or by choice. */
 export const isMailed = ({ recipient, status, slack, list }: StoredRow): boolean =>

@@ -14,7 +14,7 @@ import { belongsInInbox, newNotification } from '../../core/obsolete';
 import { markClaimed, markDelivered, markFailed, postpone, settleExpiredClaim, suppress } from '../../core/progress';
 import { deferForQuietHours } from '../../core/quiet';
 import { limitWait } from '../../core/stall';
-import { isCutOff, markStranded } from '../../core/stranded';
+import { isCutOff, markStranded, mayHaveEmailCopy } from '../../core/stranded';
 import { latestCorrelation, withRetryCounts } from '../../core/trace';
 import type { Wording } from '../../core/wording';
 import { CHANNEL_PACE, reservePostTime } from '../channel-pace';
@@ -343,6 +343,7 @@ function refreshRow(row: Notification, snapshot: Snapshot, reader: Reader, at: I
   const updated = withLinkAccess(applied, snapshot, at);
   if (updated.claim !== undefined) return deferForQuietHours(updated, quietUntil);
   // A request can reopen long after its workspace has gone, as after an undo.
-  const mustAskAgain = isCutOff(updated, isGone) && snapshot.obsoleteReason(updated) === undefined;
+  const mustAskAgain =
+    isCutOff(updated, isGone) && !mayHaveEmailCopy(updated) && snapshot.obsoleteReason(updated) === undefined;
   return deferForQuietHours(address(mustAskAgain ? markStranded(updated, at) : updated, at), quietUntil);
 }

@@ -7,7 +7,9 @@ import type { Trial } from '../trial';
 import { itemAt, STAFF, staffFrom, WORK_ITEMS } from '../world';
 import { request, slackUserOf } from './checks';
 
-const isAskedAgain = ({ data }: { data?: unknown }): boolean => Object(data).progress.reason === WORKSPACE_GONE;
+/** Jira can't email those who have lost access to a restricted work item. */
+const isAskedAgain = ({ data }: { data?: unknown }): boolean =>
+  [WORKSPACE_GONE, 'reader-without-access'].includes(Object(data).progress.reason);
 
 /** The lists that people get in Slack, and the default channel. */
 export const SLACK_TRIALS: readonly Trial[] = [
