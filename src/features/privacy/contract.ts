@@ -18,3 +18,11 @@ export type AddressUses = {
   /** How long to wait before the next call. */
   pauseMs?: number;
 };
+
+export type AddressPreview = AddressUses & {
+  address: string;
+  /** Baton remembers that an Atlassian account has or had this address. */
+  isMatched: boolean;
+  /** That account, unless it was closed and erased. Erasing the address leaves the account's records as they are. */
+  account?: string;
+};

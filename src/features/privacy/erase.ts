@@ -6,9 +6,11 @@ import { UnreadableError } from '../../base/shared/errors';
 import { parseJson } from '../../base/shared/http-answer';
 import { readOrThrow } from '../../base/shared/parse';
 import { isSameJson } from '../../base/shared/same-json';
+import { isReadableClickId, withoutSlackUser } from '../../messaging/bridge/requests/click-id';
 import { toEvidenceWrite } from '../../messaging/delivery/history/evidence';
 import { createNotificationStore } from '../../messaging/delivery/store';
 import { type NameToErase, namesToErase, withoutMentioned } from '../../site/people/core/mentions';
+import { parseEnd, userKeysIn } from '../../site/people/links';
 import { deleteCopies } from '../../site/subjects/earlier/copies';
 import type { Secret } from '../module';
 import { type Codes, mentionsErasedPerson, textsByClosedAccounts, withCodes } from './core/accounts';
@@ -42,6 +44,7 @@ export async function eraseRow(store: Store, entity: EntityName, key: string, co
     for (const text of textsByClosedAccounts(event, codes)) await eraseCopies(store, String(row.record), key, text);
     const names = namesToErase(approval?.mentions, Object.keys(codes));
     await eraseMentions(store, key, names);
+    if (mentionsErasedPerson(event?.account, codes)) await eraseFormerLinks(store, event);
 
     const write = {
       entity,
@@ -74,6 +77,30 @@ export async function eraseCachedTexts(store: Store, { entity, value }: WalkedRo
   if (subject?.kind === 'work-item')
     await deleteCopies(store, subject.id, [], (copy) => mentionsErasedPerson(parseJson(String(copy)), codes));
 }
+
+/** A removed link leaves an empty row under its Slack user's ID. Only the audit `event` says whose it was. */
+async function eraseFormerLinks(store: Store, event: unknown): Promise<void> {
+  for (const key of userKeysIn(event)) {
+    const { version, link } = parseEnd(key, await store.getEntity('link', key));
+    if (version > 0 && link === undefined) await store.deleteVersion('link', key, version);
+  }
+}
+
+/**
+ * Converts the IDs of a record's handled clicks, if an earlier version stored them with the Slack user. It converts
+ * everyone's, because nothing says whose account that user was, and the account may have been erased already.
+ */
+export async function eraseClickSenders(store: ErasingStore, { entity, key, value }: WalkedRow): Promise<void> {
+  if (commandIdsIn(value).some(isReadableClickId)) await rewriteRow(store, entity, key, withoutClickSenders);
+}
+
+const withoutClickSenders: Eraser = (row) => ({
+  ...row,
+  data: { ...Object(row).data, commands: commandIdsIn(row).map(withoutSlackUser) },
+});
+
+const anyRecord = z.object({ data: z.object({ commands: z.array(z.string()) }) });
+const commandIdsIn = (row: unknown): readonly string[] => anyRecord.safeParse(row).data?.data.commands ?? [];
 
 /** Before a notification is deleted, an audit entry (its evidence) records it under the person's code. */
 async function deleteRow(store: Store, { entity, key, value }: WalkedRow, codes: Codes): Promise<true | undefined> {

@@ -15,7 +15,7 @@ import type { Secret } from '../module';
 import type { PersonalDataView } from './contract';
 import { mentionsErasedPerson } from './core/accounts';
 import { addressOf } from './core/addresses';
-import { eraseCachedTexts, eraseFromSecrets, eraseRow } from './erase';
+import { eraseCachedTexts, eraseClickSenders, eraseFromSecrets, eraseRow } from './erase';
 import { ACCOUNTS_PER_REPORT, reportInBatches } from './report-accounts';
 import { personalDataTask } from './tasks';
 import { position, type WalkedRow, type WalkPosition, walkRowsAfter } from './walk';
@@ -134,7 +134,7 @@ export function createPersonalData(deps: Deps): PersonalData {
 
   /**
    * Visits rows until a limit is reached or `visit` returns true. Returns the position, or undefined after the last
-   * row.
+   * row. Every phase also converts click IDs, because the report may find no one to erase.
    */
   async function walk(
     from: WalkPosition | undefined,
@@ -147,6 +147,7 @@ export function createPersonalData(deps: Deps): PersonalData {
       // Skip the cycle's own row, which lists the very accounts that are being erased.
       if (entity === storedCycle.ref.entity && key === storedCycle.ref.key) continue;
       chars += JSON.stringify(row).length;
+      await eraseClickSenders(store, row);
       if ((await visit(row)) || chars >= STEP_LIMITS.chars || clock.now() >= until) return { entity, key };
     }
     return undefined;

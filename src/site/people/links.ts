@@ -17,11 +17,13 @@ import { relinkedTask } from './tasks';
  * in two rows, its "ends", so that it can be found by either.
  */
 
+const teamId = z.pipe(z.string(), z.transform(toSlackTeamId));
+const userId = z.pipe(z.string(), z.transform(toSlackUserId));
 const link = z.lazy(() =>
   z.object({
     account: z.pipe(z.string(), z.transform(toAccountId)),
-    team: z.pipe(z.string(), z.transform(toSlackTeamId)),
-    user: z.pipe(z.string(), z.transform(toSlackUserId)),
+    team: teamId,
+    user: userId,
     trust: z.enum(['verified', 'admin']),
     since: z.number(),
     by: z.pipe(z.string(), z.transform(toAccountId)),
@@ -245,6 +247,17 @@ const auditedChange = (before: Link | undefined, after: Link | undefined) => ({
   before: before && auditedLink(before),
   after: after && auditedLink(after),
 });
+
+const auditedPair = z.lazy(() => z.optional(z.object({ team: teamId, user: userId })));
+const auditedPairs = z.lazy(() =>
+  z.object({ type: z.enum(['person.linked', 'person.unlinked']), before: auditedPair, after: auditedPair }),
+);
+
+/** The keys of the Slack users' ends that an audit event names. Empty for an event that isn't about a link. */
+export function userKeysIn(event: unknown): readonly string[] {
+  const { before, after } = auditedPairs.safeParse(event).data ?? {};
+  return [before, after].filter((pair) => pair !== undefined).map(userKey);
+}
 
 const auditedLink = ({ team, user, trust }: Link) => ({ team, user, trust });
 

@@ -213,7 +213,7 @@ describe('a submitted form', () => {
     await submit('decide-reject', send);
 
     const id = handled[0]?.command.id;
-    expect(id).toContain(`slack:${TEAM}:${PERSON}:V1:1.b`);
+    expect(id).toMatch(/^slack:[0-9a-f]{32}$/);
     expect(handled).toMatchObject([
       {
         what: { type: 'decide', by: BEN, kind: 'reject', via: 'slack', step: 0, round: 0, comment: 'Too risky.' },

@@ -4,6 +4,7 @@ import { DAY_MS } from '../../../src/base/shared/durations';
 import { PermanentError } from '../../../src/base/shared/errors';
 import { withCodes } from '../../../src/features/privacy/core/accounts';
 import { createPersonalData } from '../../../src/features/privacy/personal-data';
+import { toClickId } from '../../../src/messaging/bridge/requests/click-id';
 import { accountsIn } from '../../../src/site/people/core/erasure';
 import { fakeClock, fakeIds, fakeLog, fakeQueue } from '../../support/fake-ports';
 import { createMemoryStore, indexedAttributesOf, type StoreInterceptor } from '../../support/memory-store';
@@ -124,6 +125,16 @@ describe('erasure', () => {
     expect(everything()).not.toContain(CLOSED);
   });
 
+  it('takes the Slack users out of an earlier version’s click IDs, even if no account was closed this week', async () => {
+    const { store, put, runDay } = given();
+    await put('row', { commands: ['slack:T1:U1:D1:7', 'slack:T1:former:D2:8', 'slack:T1:V1', 'api:1'] });
+
+    await runDay();
+
+    const commands = [toClickId('T1', 'U1', 'D1:7'), toClickId('T1', 'former', 'D2:8'), 'slack:T1:V1', 'api:1'];
+    expect(await store.getEntity('subject', 'row')).toMatchObject({ version: 1, data: { commands } });
+  });
+
   it('removes the account and its Slack user from a secret, and keeps the token', async () => {
     const { store, runDay } = given();
     await store.setSecret('slack', [{ botToken: 'xoxb-1', installedBy: CLOSED, authorizedBy: 'U1' }]);
@@ -217,7 +228,7 @@ it.each(['comment', 'reason'])('erases the %s and the Slack user of a pending or
     submitted: [click, clickBy(ACTIVE)],
     owed: [{ event: { type: 'command.refused', by: click.by, command: 'decide', submission: click } }],
   });
-  const erased = { id: 'slack:T1:former:7', by: CODE, command: { [member]: '[Erased with the account]' } };
+  const erased = { id: toClickId('T1', 'U1', '7'), by: CODE, command: { [member]: '[Erased with the account]' } };
 
   expect(withCodes(recordWith(clickBy(CLOSED)), { [CLOSED]: CODE })).toEqual(recordWith(erased));
 });

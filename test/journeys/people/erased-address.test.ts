@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { SERVICE_SPACE } from '../../../sandbox/world/service-desk';
 import { ADDRESS_FIELD, type AskedOutsider, adfOf, askOutsider, OUTSIDERS } from '../../support/outsiders';
-import { accepted, openStory, type Story, step } from '../../support/story';
+import { accepted, openStory, PEOPLE, type Story, step } from '../../support/story';
 
 const PAT = OUTSIDERS.pat.email;
 const byEmail = (...emails: string[]) => ({ asks: { type: 'external', emails }, outsiders: undefined });
@@ -202,4 +202,21 @@ describe('an address in a field', () => {
 
     expect(desk.sandbox.mail.all().map(({ to }) => to.address)).toContain(address);
   });
+});
+
+it('names the account behind a colleague’s address, and doesn’t log that a person was erased', async () => {
+  const story = await openStory();
+  onTestFinished(() => story.sandbox.close());
+  const { accountId: account } = PEOPLE.cleo;
+  const address = story.sandbox.world.people.find(({ accountId }) => accountId === account)?.email;
+  await story.define('Sign-off', [step(['cleo'])]);
+  await story.start('Sign-off');
+  await story.decide('cleo', 'approve');
+  story.sandbox.jira.setActive(account, false);
+
+  expect(await usesIn(story, address)).toMatchObject({ account, open: 0, closed: 0 });
+  await erase(story, address);
+
+  expect(accepted(await story.admin('settings/history')).rows[0]).toMatchObject({ what: 'An email address' });
+  expect(await usesIn(story, address)).toMatchObject({ isMatched: false });
 });

@@ -75,6 +75,25 @@ describe('a closed account', () => {
     ]);
   });
 
+  it.each([
+    ['is linked', 'ben', false],
+    ['was linked', 'ben', true],
+    ['is matched by email', 'cleo', false],
+  ] as const)('leaves none of its IDs after clicks in Slack, if it %s', async (_how, who, isUnlinked) => {
+    const { accountId: account, slack } = PEOPLE[who];
+    await story.press('ben', 'approve');
+    await story.press('cleo', 'approve');
+    await story.settle();
+    if (isUnlinked) accepted(await story.admin('people/remove', { accountId: account }));
+    const ids = [account, slack, story.message(who).channel];
+    expect(ids.filter((id) => keysWith(id).length === 0)).toEqual([]);
+
+    story.sandbox.closeAccount(account);
+    await days(5);
+
+    expect(ids.flatMap(keysWith)).toEqual([]);
+  });
+
   it('keeps its decision as "Former user" and gets no more notifications', async () => {
     await story.decide('ben', 'approve');
     story.sandbox.closeAccount(ben.accountId);

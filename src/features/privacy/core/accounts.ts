@@ -1,4 +1,5 @@
 import { toFormerId } from '../../../base/shared/brand';
+import { withoutSlackUser } from '../../../messaging/bridge/requests/click-id';
 import { addressOf, hasAddress, withAddressCodes } from './addresses';
 import { authorOf, textsIn, withoutTexts } from './texts';
 
@@ -56,11 +57,11 @@ export const textsByClosedAccounts = (event: unknown, codes: Codes): readonly st
 
 /**
  * Erases what a closed account wrote. A stored click has its text in `command`, and the author's Slack user in
- * `answerTo` and in the click's ID.
+ * `answerTo`. If an earlier version stored the click, its ID has the Slack user too.
  */
 function withoutAuthoredTexts(value: unknown, codes: Codes): unknown {
   if (!isByClosedAccount(value, codes)) return value;
   const members = Object(value);
-  const id = members.answerTo ? String(members.id).replaceAll(members.answerTo.user, 'former') : members.id;
+  const id = members.answerTo ? withoutSlackUser(String(members.id)) : members.id;
   return withoutTexts({ ...members, id, command: withoutTexts(members.command), answerTo: undefined });
 }

@@ -5,6 +5,7 @@ import { anyText, optionalText } from '../../../base/ledger/schema-parts';
 import { type SlackTeamId, type SlackUserId, toSlackTeamId, toSlackUserId } from '../../../base/shared/brand';
 import { parseJson } from '../../../base/shared/http-answer';
 import { MORE, REQUEST_FORM } from '../../blocks/actions';
+import { toClickId } from './click-id';
 
 /** The sender of an interaction as reported by Slack, before they are matched to an account. */
 export type SlackOrigin = {
@@ -258,7 +259,7 @@ function toSubmission(payload: unknown): FormSubmission | undefined {
     hash: view.hash,
     blocks: view.blocks,
     token: view.private_metadata,
-    submissionId: `slack:${sender.team}:${sender.user}:${view.id}:${view.hash}:${values}`,
+    submissionId: toClickId(sender.team, sender.user, view.id, view.hash, values),
     entries: new Map(
       Object.entries(view.state.values).flatMap(([block, inputs]) => {
         const [first] = Object.values(inputs);
@@ -275,7 +276,7 @@ function buttonClick(
   sender: SlackOrigin,
   place: string,
 ): ButtonClick {
-  const clickId = `slack:${sender.team}:${sender.user}:${place}:${button.action_ts}`;
+  const clickId = toClickId(sender.team, sender.user, place, button.action_ts);
   return { ...sender, action: button.action_id, clickId, token: button.value, block: button.block_id, trigger };
 }
 

@@ -22,7 +22,11 @@ export const erasureTexts = {
   staysInApprovals: (count: number) =>
     `${plural(count, '# approval keeps', '# approvals keep')} the address in a condition, action, or label, because the outcome depends on it.`,
   effect:
-    'Their decisions will read “Former user”, and their comments and messages will be erased. This can’t be undone.',
+    'Baton erases the address. Where it was asked as an approver without an account, its decisions will read “Former user”, and its comments and messages will be erased. This can’t be undone.',
+  onlyAddress: 'Baton erases only the address. This can’t be undone.',
+  hasAccount: (name: string) => `This won’t erase ${name}`,
+  accountStays:
+    'The address belongs to their Atlassian account, so History and approvals will still show their name, decisions, and comments. To erase those, have the account closed. Deactivating it isn’t enough.',
   remains:
     'What is already in Jira, Confluence, Slack, or an email stays there. Baton can read the address again from a work item that still has it.',
   confirm: 'Erase',

@@ -85,6 +85,8 @@ export const personTexts = {
   history: 'View history',
   replace: 'Replace everywhere with…',
   allApprovals: 'Show in All approvals',
+  notErased: (who: string): string =>
+    `Baton keeps ${who}’s decisions and comments while the Atlassian account is only deactivated. To erase them, have the account closed. Baton checks for closed accounts once a week.`,
   lead: {
     stuck: (count: number, isCut: boolean, who: string): string =>
       `${stuckCount(count, isCut)} until someone replaces ${who}.`,
@@ -218,6 +220,8 @@ export const personTexts = {
     user: 'Email address or member ID in Slack',
     hint: (who: string): string => `This Slack user gets ${who}’s messages, and may be able to decide as ${who}.`,
     confirm: 'Link account',
+    confirmAnyway: 'Link anyway',
+    changed: (user: string): string => `Nothing was linked yet. Confirm the link to ${user} again.`,
     done: 'Account linked',
     failed: 'Couldn’t link the account',
   },

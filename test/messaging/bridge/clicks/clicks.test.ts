@@ -8,6 +8,7 @@ import {
   UnknownOutcomeError,
   UnreadableError,
 } from '../../../../src/base/shared/errors';
+import { toClickId } from '../../../../src/messaging/bridge/requests/click-id';
 import { inSlack, noticeTo } from '../../../support/approval-messages';
 import { BEN, CLEO, definition, RITA, terms, userStep } from '../../../support/builders';
 import { START } from '../../../support/fake-ports';
@@ -16,7 +17,7 @@ import { buttonsOf, wordsOf } from '../../../support/slack-reading';
 import { button, MESSAGE, NOW, PERSON, RESPONSE_URL, TEAM, TOKEN } from '../../../support/slack-requests';
 import { givenBridge, posted, type Setting, team, user } from '../given-bridge';
 
-const CLICK_ID = `slack:${TEAM}:${PERSON}:${MESSAGE.channel}:${MESSAGE.ts}:1791792000.000200`;
+const CLICK_ID = toClickId(TEAM, PERSON, MESSAGE.channel, MESSAGE.ts, '1791792000.000200');
 const UNKNOWN = 'Baton does not know this message, so nothing was changed. Open the work item or page to decide there.';
 const press = (action: string) => ({ actions: [button({ action_id: action })] });
 const DATE = '<!date^';

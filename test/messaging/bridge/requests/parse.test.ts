@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { toClickId } from '../../../../src/messaging/bridge/requests/click-id';
 import { parseInteraction } from '../../../../src/messaging/bridge/requests/parse';
 import {
   button,
@@ -20,7 +21,7 @@ const click = {
   userTeam: TEAM,
   enterprise: undefined,
   action: 'approve',
-  clickId: `slack:${TEAM}:${PERSON}:${MESSAGE.channel}:${MESSAGE.ts}:1791792000.000200`,
+  clickId: toClickId(TEAM, PERSON, MESSAGE.channel, MESSAGE.ts, '1791792000.000200'),
   token: TOKEN,
   block: 'actions-2',
   trigger: '12466734323.1395872398',
@@ -183,7 +184,7 @@ it('reads a click on an App Home button', () => {
     user: PERSON,
     action: 'delegate',
     token: 'x',
-    clickId: `slack:${TEAM}:${PERSON}:V2:1791792000.000300`,
+    clickId: toClickId(TEAM, PERSON, 'V2', '1791792000.000300'),
   });
 });
 

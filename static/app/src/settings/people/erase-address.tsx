@@ -3,10 +3,12 @@ import { useMutation } from '@tanstack/react-query';
 import { type FormEvent, type ReactElement, useState } from 'react';
 import type { Answer } from '../../../../../src/app/contract';
 import { ask, type CallValue, useChange, whenAccepted } from '../../api';
+import { usePeople } from '../../people/people';
 import { erasureTexts as texts } from '../../texts/erasure';
 import { Outcome } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
 import { FormDialog } from '../../ui/form-dialog';
+import { Message } from '../../ui/status';
 import { TextField } from '../../ui/text-field';
 
 type Uses = CallValue<'privacy/find-address'>;
@@ -46,7 +48,8 @@ export function EraseAddress(): ReactElement {
 }
 
 function Confirmation({ uses, close }: { uses: Uses; close: () => void }): ReactElement {
-  const { address, open, closed, definitions } = uses;
+  const { address, account, open, closed, definitions } = uses;
+  const { nameOf } = usePeople([account]);
   const erase = useChange('privacy/erase-address', { done: texts.begun });
   return (
     <FormDialog
@@ -58,7 +61,14 @@ function Confirmation({ uses, close }: { uses: Uses; close: () => void }): React
       send={() => erase.mutate({ address }, whenAccepted(close))}
       close={close}
     >
-      <p>{texts.effect}</p>
+      {account === undefined ? null : (
+        <Message tone="warning" title={texts.hasAccount(nameOf(account))}>
+          <p>{texts.accountStays}</p>
+        </Message>
+      )}
+      <p className={account === undefined ? undefined : 'field'}>
+        {open + closed > 0 ? texts.effect : texts.onlyAddress}
+      </p>
       <ul className="field">
         {closed > 0 && <li>{texts.closed(closed)}</li>}
         {open > 0 && <li>{texts.open(open)}</li>}

@@ -8,7 +8,7 @@ import { to } from '../../frame/destinations';
 import { useNavigation } from '../../frame/navigation';
 import { PageHeading } from '../../frame/page-heading';
 import { type DelegationInput, emptyDraft } from '../../my-settings/delegation';
-import { fullNameOf } from '../../people/account';
+import { firstNameOf, fullNameOf } from '../../people/account';
 import { RARELY_RELOADED } from '../../polling/polled';
 import { personTexts as texts } from '../../texts/person';
 import { Answered, Loaded, Refusal } from '../../ui/feedback';
@@ -115,6 +115,7 @@ function Person({ person, places, isReplacing }: PersonProps): ReactElement {
         <Absences person={person} edit={editAbsence} />
         <SlackLink person={person} link={() => setLinking(true)} />
       </div>
+      {status === 'deactivated' ? <p className="secondary">{texts.notErased(firstNameOf(person))}</p> : null}
       {absence && <AbsenceDialog person={person} initial={absence} close={() => editAbsence(undefined)} />}
       {isLinking ? <LinkDialog person={person} close={() => setLinking(false)} /> : null}
       {isReplacing ? <ReplaceDialog person={person} close={() => replace(to.person(accountId).route)} /> : null}
