@@ -3,17 +3,25 @@ import { type Answer, answered, refused } from '../../base/shared/answer';
 import { toAccountId } from '../../base/shared/brand';
 import { OutOfTimeError, TransientError } from '../../base/shared/errors';
 import { normalizeText } from '../../base/shared/names';
+import { ok, type Result } from '../../base/shared/result';
 import { csvText } from '../../base/shared/text/csv';
-import type { CheckedMappingRow, MappingRow } from '../../site/people/core/mapping';
+import {
+  type CheckedMappingRow,
+  type FileRefusal,
+  MAX_LINES,
+  type MappedPeople,
+  type MappingRow,
+  pairKeyOf,
+} from '../../site/people/core/mapping';
 import { TRUSTS } from '../../site/people/core/model';
 import type { Links } from '../../site/people/links';
-import type { Mapping } from '../../site/people/mapping';
+import type { AppliedMapping, Mapping } from '../../site/people/mapping';
 import type { ActTrustStore } from '../../site/people/trust';
 import { fileProblem, mappingProblem, NOT_LINKED, slackRateLimitText } from '../../site/people/words';
 import { call } from '../call';
 import { REASONS } from '../history/reasons';
 import type { Services } from '../module';
-import type { MappingLine, PeopleSettings, PersonView } from './contract';
+import type { ImportedLinks, LinkAnswer, MappingLine, NewLinkView, PeopleSettings, PersonView } from './contract';
 import { createOwnLinkCalls } from './own-link';
 import { createSlackViews, type SlackViewDeps } from './slack-views';
 
@@ -35,9 +43,15 @@ type Deps = SlackViewDeps & {
 const MAX_CHARS = 300_000;
 
 const settingsInput = z.object({ actTrust: z.enum(TRUSTS) });
+const shownKey = z.string().check(z.maxLength(600));
+/** The new links of a preview, which the admin has confirmed. */
+const shown = z.optional(
+  z.array(z.object({ pair: shownKey, owner: z.optional(shownKey) })).check(z.maxLength(MAX_LINES)),
+);
 const importInput = z.object({
   csv: z.string().check(z.maxLength(MAX_CHARS, 'must be at most 300,000 characters')),
   apply: z.boolean(),
+  shown,
 });
 const removeInput = z.object({
   accountId: z.pipe(
@@ -46,6 +60,7 @@ const removeInput = z.object({
   ),
 });
 const linkInput = z.extend(removeInput, {
+  shown,
   slackUser: z
     .string()
     .check(
@@ -64,6 +79,11 @@ export function createPeopleCalls({ people, words }: Deps) {
   const { links, actTrust, mapping } = people;
   const fetchSlackViews = createSlackViews({ people, words });
 
+  async function preview(csv: string): Promise<Result<AppliedMapping, FileRefusal>> {
+    const checked = await mapping.check(csv);
+    return checked.ok ? ok({ rows: checked.value, isApplied: false }) : checked;
+  }
+
   return {
     'people/settings': call({
       access: 'admin',
@@ -79,13 +99,12 @@ export function createPeopleCalls({ people, words }: Deps) {
       },
     }),
 
-    /** Validates or applies the lines of a CSV file. Applying the lines validates them again. */
+    /** Validates or applies the lines of a CSV file. Applying validates them again, and may ask for a confirmation. */
     'people/import': call({
       access: 'admin',
       input: importInput,
-      async run({ csv, apply }, { accountId }): Promise<Answer<{ lines: readonly MappingLine[] }>> {
-        const checked = await answerWithRows(apply ? mapping.apply(csv, accountId) : mapping.check(csv), 'csv');
-        return checked.ok ? answered({ lines: checked.value.map(toLine) }) : checked;
+      async run({ csv, apply, shown }, { accountId }): Promise<Answer<ImportedLinks>> {
+        return answerWithLines(apply ? mapping.apply(csv, accountId, shown) : preview(csv), 'csv');
       },
     }),
 
@@ -93,18 +112,17 @@ export function createPeopleCalls({ people, words }: Deps) {
     'people/link': call({
       access: 'admin',
       input: linkInput,
-      async run({ accountId, slackUser }, { accountId: by }): Promise<Answer<PersonView>> {
+      async run({ accountId, slackUser, shown }, { accountId: by }): Promise<Answer<LinkAnswer>> {
         const column = slackUser.includes('@') ? 'slackEmail' : 'slackUserId';
         const csv = csvText([
           ['accountId', column],
           [accountId, slackUser],
         ]);
-        const checked = await answerWithRows(mapping.apply(csv, by), 'slackUser');
+        const checked = await answerWithLines(mapping.apply(csv, by, shown), 'slackUser');
         if (!checked.ok) return checked;
-        const [problem] = checked.value.flatMap((row) => toLine(row).problem ?? []);
-        if (problem !== undefined) return refused(problem, 'slackUser');
-        const viewOf = await fetchSlackViews([accountId]);
-        return answered(viewOf(accountId));
+        const [line] = checked.value.lines;
+        if (line?.problem !== undefined) return refused(line.problem, 'slackUser');
+        return answered({ toConfirm: line?.newLink });
       },
     }),
 
@@ -129,14 +147,13 @@ export function createPeopleCalls({ people, words }: Deps) {
 
 export type PeopleCalls = ReturnType<typeof createPeopleCalls>;
 
-/** Returns a file's checked rows. An invalid file or Slack's rate limit becomes a refusal on the form's `field`. */
-async function answerWithRows(
-  checking: ReturnType<Mapping['check']>,
-  field: string,
-): Promise<Answer<readonly CheckedMappingRow[]>> {
+/** Returns a file's checked lines. An invalid file or Slack's rate limit becomes a refusal on the form's `field`. */
+async function answerWithLines(checking: ReturnType<Mapping['apply']>, field: string): Promise<Answer<ImportedLinks>> {
   try {
     const checked = await checking;
-    return checked.ok ? answered(checked.value) : refused(fileProblem(checked.error), field);
+    if (!checked.ok) return refused(fileProblem(checked.error), field);
+    const { rows, isApplied } = checked.value;
+    return answered({ lines: rows.map((row) => toLine(row, isApplied)), isApplied });
   } catch (error) {
     if (error instanceof OutOfTimeError) throw error;
     const waitMs = error instanceof TransientError ? error.retryAfterMs : undefined;
@@ -145,16 +162,26 @@ async function answerWithRows(
   }
 }
 
-function toLine({ row, verdict }: CheckedMappingRow): MappingLine {
+function toLine({ row, verdict }: CheckedMappingRow, isApplied: boolean): MappingLine {
   const line = { line: row.line, account: accountIn(row), slack: slackIdOrEmail(row) };
   switch (verdict.type) {
     case 'link':
-      return { ...line, outcome: 'linked' };
+      return { ...line, outcome: 'linked', newLink: isApplied ? undefined : toNewLink(verdict) };
     case 'unchanged':
       return { ...line, outcome: 'unchanged' };
     case 'refused':
       return { ...line, outcome: 'refused', problem: mappingProblem(verdict.because, row) };
   }
+}
+
+function toNewLink(people: MappedPeople): NewLinkView {
+  const { account, accountName, pair, member, owner } = people;
+  return {
+    account: accountName || account,
+    slackUser: member.fullName || member.name || pair.user,
+    owner: owner?.name,
+    shown: { pair: pairKeyOf(people), owner: owner?.id },
+  };
 }
 
 const accountIn = ({ accountId, email }: MappingRow) => accountId ?? email ?? '';

@@ -1,3 +1,4 @@
+import type { ShownLink } from '../../site/people/core/mapping';
 import type { Trust } from '../../site/people/core/model';
 
 export type { Trust as LinkTrust };
@@ -32,7 +33,18 @@ export type MappingLine = {
   slack: string;
   outcome: 'linked' | 'unchanged' | 'refused';
   problem?: string;
+  /** Set in a preview, if the line would make a link. */
+  newLink?: NewLinkView;
 };
+
+/** `owner` names another person who has the Slack user's email address. The page confirms by sending `shown` back. */
+export type NewLinkView = { account: string; slackUser: string; owner?: string; shown: ShownLink };
+
+/** Unless `isApplied`, the lines are a preview, and nothing was linked. */
+export type ImportedLinks = { lines: readonly MappingLine[]; isApplied: boolean };
+
+/** With `toConfirm`, nothing was linked, because the Slack user is someone else's. */
+export type LinkAnswer = { toConfirm?: NewLinkView };
 
 /** The Slack user to whom a link code belongs. */
 export type CodeOwnerView = {

@@ -110,6 +110,7 @@ export function createPeople(ports: Ports, deps: Deps) {
   const mapping = onDemand(async () => {
     const { createMapping } = await import('../../site/people/mapping');
     return createMapping({
+      store: ports.store,
       jira: { fetchEmails: jira.fetchEmails, searchAccounts: (text) => jira.searchAccounts(text) },
       profiles,
       links,

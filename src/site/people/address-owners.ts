@@ -27,6 +27,21 @@ const ownerDocument = (addressKey: string) =>
 export const loadAddressOwner = async (store: OwnerStore, addressKey: string): Promise<AccountId | undefined> =>
   (await ownerDocument(addressKey).load(store)).data.addressOwner;
 
+/** The owners of those addresses that have one, by address. */
+export async function loadAddressOwners(
+  store: Pick<Store, 'getMany'>,
+  addresses: readonly string[],
+): Promise<ReadonlyMap<string, AccountId>> {
+  const documents = new Map(addresses.map((address) => [address, ownerDocument(addressKeyOf(asciiAddress(address)))]));
+  const rows = await store.getMany([...documents.values()].map(({ ref }) => ref));
+  return new Map(
+    [...documents].flatMap(([address, document]) => {
+      const { addressOwner } = document.from(rows).data;
+      return addressOwner === undefined ? [] : [[address, addressOwner] as const];
+    }),
+  );
+}
+
 /** A lost race isn't retried, because the winner has just asked Jira too. */
 export async function saveAddressOwner(store: OwnerStore, addressKey: string, addressOwner: AccountId): Promise<void> {
   const document = ownerDocument(addressKey);

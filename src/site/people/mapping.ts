@@ -3,31 +3,35 @@ import { isSameName } from '../../base/shared/names';
 import { alongside, inParallel } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { CsvRows } from '../../base/shared/text/csv';
-import { type AccountSearch, findAccountsByEmails } from './account-search';
+import { findAccountsByEmails } from './account-search';
 import { mismatchOf, normalizeEmail } from './core/identity';
 import {
+  asConfirmed,
   type CheckedMappingRow,
   checkRows,
   type FileRefusal,
   type LinkLookup,
   type MappingRow,
   type MappingVerdict,
+  needsConfirmation,
   type ResolvedRow,
+  type ShownLink,
   toUserId,
 } from './core/mapping';
 import type { Link, SlackMember } from './core/model';
 import type { Links } from './links';
+import { addNamesAndOwners, type MappedPeopleDeps } from './mapped-people';
 import { parseMappingCsv, toExportRows } from './mapping-file';
-import type { Profiles } from './profiles';
 import { fetchMemberList, type MemberList, type SearchedWorkspace } from './slack-members';
 
-type Deps = {
-  jira: AccountSearch;
-  profiles: Pick<Profiles, 'fetchByIds'>;
+type Deps = MappedPeopleDeps & {
   links: Pick<Links, 'loadByAccounts' | 'loadByUsers' | 'linkAll' | 'list'>;
   /** Connected workspaces, the default first. */
   workspaces: () => Promise<readonly NamedWorkspace[]>;
 };
+
+/** `isApplied` is false if nothing was linked, because an admin has yet to confirm these rows. */
+export type AppliedMapping = { readonly rows: readonly CheckedMappingRow[]; readonly isApplied: boolean };
 
 /** `names` holds the workspace's name in Slack and the name that administrators chose. */
 type NamedWorkspace = SearchedWorkspace & { readonly names: readonly string[] };
@@ -38,20 +42,20 @@ const MAX_ADDRESSES = 100;
 const MAX_LOOKUPS = 20;
 
 /** Imports and exports the links between Atlassian accounts and Slack users as a CSV file. */
-export function createMapping({ jira, profiles, links, workspaces }: Deps) {
+export function createMapping(deps: Deps) {
+  const { jira, profiles, links, workspaces } = deps;
+
   /** Previews an import. Throws if Jira or Slack does not answer. */
   async function check(csv: string): Promise<Result<readonly CheckedMappingRow[], FileRefusal>> {
     const parsed = await parseMappingCsv(csv);
     if (!parsed.ok) return parsed;
     const rows = parsed.value;
     const verdicts = await resolveAndCheckRows(rows.filter(({ fault }) => fault === undefined));
-    return ok(
-      rows.flatMap((row): CheckedMappingRow[] => {
-        const verdict =
-          row.fault === undefined ? verdicts.get(row) : ({ type: 'refused', because: row.fault } as const);
-        return verdict === undefined ? [] : [{ row, verdict }];
-      }),
-    );
+    const checked = rows.flatMap((row): CheckedMappingRow[] => {
+      const verdict = row.fault === undefined ? verdicts.get(row) : ({ type: 'refused', because: row.fault } as const);
+      return verdict === undefined ? [] : [{ row, verdict }];
+    });
+    return ok(await addNamesAndOwners(deps, checked));
   }
 
   async function resolveAndCheckRows(rows: readonly MappingRow[]): Promise<ReadonlyMap<MappingRow, MappingVerdict>> {
@@ -79,10 +83,18 @@ export function createMapping({ jira, profiles, links, workspaces }: Deps) {
     return checkRows(resolvedRows, existing, await workspaces());
   }
 
-  /** Imports the rows that `check` accepts. Links that changed in the meantime are reported per row. */
-  async function apply(csv: string, by: AccountId): Promise<Result<readonly CheckedMappingRow[], FileRefusal>> {
+  /**
+   * Imports the rows that `check` accepts. `shown` are the new links that the admin has seen and confirmed. Links that
+   * changed in the meantime are reported per row.
+   */
+  async function apply(
+    csv: string,
+    by: AccountId,
+    shown?: readonly ShownLink[],
+  ): Promise<Result<AppliedMapping, FileRefusal>> {
     const checked = await check(csv);
     if (!checked.ok) return checked;
+    if (needsConfirmation(checked.value, shown)) return ok({ rows: checked.value, isApplied: false });
     const wanted = checked.value.flatMap(({ row, verdict }) =>
       verdict.type === 'link'
         ? [{ row, link: { account: verdict.account, ...verdict.pair, trust: 'admin', by } } as const]
@@ -90,12 +102,12 @@ export function createMapping({ jira, profiles, links, workspaces }: Deps) {
     );
     const results = await links.linkAll(wanted.map(({ link }) => link));
     const resultsByRow = new Map(wanted.map(({ row }, index) => [row, results[index]]));
-    return ok(
-      checked.value.map(({ row, verdict }): CheckedMappingRow => {
-        const linked = resultsByRow.get(row);
-        return { row, verdict: linked?.ok === false ? { type: 'refused', because: linked.error } : verdict };
-      }),
-    );
+    const rows = checked.value.map(({ row, verdict }): CheckedMappingRow => {
+      const linked = resultsByRow.get(row);
+      if (linked?.ok === false) return { row, verdict: { type: 'refused', because: linked.error } };
+      return { row, verdict: asConfirmed(verdict, shown) };
+    });
+    return ok({ rows, isApplied: true });
   }
 
   /** Returns one result per row. `members` has each row's Slack user, whose name helps Jira find a hidden email. */

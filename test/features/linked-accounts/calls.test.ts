@@ -60,7 +60,14 @@ function given({ links = [], people = [], judged = ok([]) }: Options = {}) {
           did.push(['trust', trust, by]);
         },
       },
-      mapping: { check: run('judge'), apply: run('apply'), exportAll: async () => [['accountId']] },
+      mapping: {
+        check: run('judge'),
+        async apply(csv, by) {
+          const applied = await run('apply')(csv, by);
+          return applied.ok ? ok({ rows: applied.value, isApplied: true }) : applied;
+        },
+        exportAll: async () => [['accountId']],
+      },
     },
   };
   return { calls: createPeopleCalls(deps), fetchSlackViews: createSlackViews(deps), did };
@@ -109,10 +116,13 @@ describe('importing a file', () => {
   });
 
   it('returns the outcome of each line', async () => {
+    const member = { fullName: 'Ben C.', email: undefined };
+    const people = { account: ADA, accountName: 'Ada Stone', pair: linkOf(ADA), member };
+    const shown = { pair: `${ADA} T1:UADA`, owner: BEN };
     const { calls } = given({
       judged: ok([
-        { row, verdict: { type: 'link', account: ADA, pair: linkOf(ADA) } },
-        { row, verdict: { type: 'unchanged' } },
+        { row, verdict: { type: 'link', ...people, owner: { id: BEN, name: 'Ben Castle' } } },
+        { row, verdict: { type: 'unchanged', ...people } },
         { row, verdict: { type: 'refused', because: 'duplicate' } },
       ]),
     });
@@ -121,8 +131,13 @@ describe('importing a file', () => {
     expect(await calls['people/import'](CALLER, { csv: 'x', apply: false })).toEqual({
       ok: true,
       value: {
+        isApplied: false,
         lines: [
-          { ...line, outcome: 'linked' },
+          {
+            ...line,
+            outcome: 'linked',
+            newLink: { account: 'Ada Stone', slackUser: 'Ben C.', owner: 'Ben Castle', shown },
+          },
           { ...line, outcome: 'unchanged' },
           { ...line, outcome: 'refused', problem: expect.stringContaining('earlier line') },
         ],

@@ -2,6 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { DAY_MS, HOUR_MS } from '../../../src/base/shared/durations';
 import { LIST_PREFIX } from '../../../src/messaging/core/model';
 import { forgetMember } from '../../support/fill-store';
+import { linkAnyway } from '../../support/links';
 import { lineAbout, listTo, pressLine } from '../../support/lists';
 import { type ManyRequests, openManyRequests, titlesOf } from '../../support/many-requests';
 import { buttonsOf, choicesOf, wordsOf } from '../../support/slack-reading';
@@ -276,8 +277,7 @@ describe('a list', () => {
   it.each(['slack', 'both'])('moves from the wrong Slack user to the right one, who chose %s', async (mechanism) => {
     site = await openManyRequests(titlesOf(5));
     accepted(await site.own('own-mechanism/save', 'ben', { mechanism, timeZone: 'UTC' }));
-    const csv = `accountId,slackUserId\n${ben.accountId},${cleo.slack}\n`;
-    accepted(await site.admin('people/import', { csv, apply: true }));
+    await linkAnyway(site, ben.accountId, cleo.slack);
     await site.askInList();
     await approve('Order 5');
 

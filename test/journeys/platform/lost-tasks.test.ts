@@ -7,6 +7,7 @@ import { openFilledSite } from '../../support/filled-site';
 import { openHandbook } from '../../support/handbook';
 import { copyWork } from '../../support/held-work';
 import { account, openHelpDesk, slackUser } from '../../support/help-desk';
+import { linkAnyway } from '../../support/links';
 import { wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, type Story, step, TEAM } from '../../support/story';
 
@@ -245,7 +246,7 @@ async function absence(): Promise<Work> {
 async function relinking(): Promise<Work> {
   await openQuietSite();
   await story.define('Release', [step(['ben'])]);
-  await story.admin('people/import', { csv: `accountId,slackUserId\n${ben.accountId},${cleo.slack}\n`, apply: true });
+  await linkAnyway(story, ben.accountId, cleo.slack);
   await story.start('Release');
   await story.settle(1);
   return {

@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { linkAnyway } from '../../support/links';
 import { choicesOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, type PersonName, type Story, step } from '../../support/story';
 
-const { ben, cleo } = PEOPLE;
+const { ben, cleo, dev } = PEOPLE;
 
 describe('when only verified people may act', () => {
   async function openApproval(): Promise<Story> {
@@ -59,8 +60,7 @@ describe('when only verified people may act', () => {
 it('replaces a request that went to the wrong Slack user', async () => {
   const story = await openStory();
   await story.define('Ben alone', [step(['ben'])]);
-  const csv = `accountId,slackUserId\n${ben.accountId},${cleo.slack}\n`;
-  accepted(await story.admin('people/import', { csv, apply: true }));
+  await linkAnyway(story, ben.accountId, cleo.slack);
   await story.start('Ben alone');
   expect([story.requests('ben').length, story.requests('cleo').length]).toEqual([0, 1]);
 
@@ -72,4 +72,23 @@ it('replaces a request that went to the wrong Slack user', async () => {
   expect(story.messages('cleo').map(({ text }) => text)).toEqual(['Sent by mistake. Please ignore this message.']);
   expect(choicesOf(story.message('cleo'))).toEqual([]);
   expect((await story.press('ben', 'approve')).told).toContain('You approved SHOP-1.');
+});
+
+it('names the person whose Slack user it is, and links nothing until that is confirmed', async () => {
+  const story = await openStory();
+  const csv = `accountId,slackUserId\n${dev.accountId},${ben.slack}\n${cleo.accountId},${cleo.slack}`;
+  const toBen = { account: 'Dev Ellis', slackUser: 'Ben Castle', owner: 'Ben Castle' };
+
+  const single = accepted(await story.admin('people/link', { accountId: dev.accountId, slackUser: ben.slack }));
+  const { lines, isApplied } = accepted(await story.admin('people/import', { csv, apply: true }));
+
+  expect(single.toConfirm).toMatchObject(toBen);
+  expect(lines.map(({ newLink }) => newLink)).toMatchObject([toBen, { account: 'Cleo Dale', slackUser: 'Cleo Dale' }]);
+  expect([isApplied, lines[1]?.newLink?.owner, story.stored('link')]).toEqual([false, undefined, []]);
+
+  const confirmed = { csv, apply: true, shown: lines.flatMap(({ newLink }) => newLink?.shown ?? []) };
+  const first = accepted(await story.admin('people/import', confirmed));
+
+  expect(first).toMatchObject({ isApplied: true, lines: [{ outcome: 'linked' }, { outcome: 'linked' }] });
+  expect(accepted(await story.admin('people/import', confirmed))).toEqual(first);
 });

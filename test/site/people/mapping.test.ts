@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { type AccountId, toAccountId, toSlackTeamId } from '../../../src/base/shared/brand';
+import { ok } from '../../../src/base/shared/result';
 import { csvText } from '../../../src/base/shared/text/csv';
+import { saveAddressOwners } from '../../../src/site/people/address-owners';
+import type { ShownLink } from '../../../src/site/people/core/mapping';
 import type { SlackMember } from '../../../src/site/people/core/model';
 import { createMapping } from '../../../src/site/people/mapping';
 import { ADA, BEN, CLEO, OLGA } from '../../support/builders';
@@ -28,6 +31,7 @@ function given({ places = [LIGHTHOUSE], emails = {} }: Given = {}) {
   const searched: string[] = [];
   const calls: string[] = [];
   const mapping = createMapping({
+    store: world.store,
     jira: {
       // Emails are hidden, so only names match.
       async searchAccounts(text) {
@@ -38,7 +42,7 @@ function given({ places = [LIGHTHOUSE], emails = {} }: Given = {}) {
     },
     profiles: {
       fetchByIds: async (ids) =>
-        new Map(ids.filter((id) => ACCOUNTS.includes(id)).map((id) => [id, { accountId: id, name: '', active: true }])),
+        new Map(ids.filter((id) => ACCOUNTS.includes(id)).map((id) => [id, { accountId: id, name: id, active: true }])),
     },
     links: world.links,
     workspaces: async () =>
@@ -73,7 +77,15 @@ function given({ places = [LIGHTHOUSE], emails = {} }: Given = {}) {
     calls,
     mapping,
     judge: (lines: string) => told(mapping.check(`${HEAD}${lines}`)),
-    apply: (lines: string) => told(mapping.apply(`${HEAD}${lines}`, OLGA)),
+    async apply(lines: string, shown?: readonly ShownLink[]) {
+      const applied = await mapping.apply(`${HEAD}${lines}`, OLGA, shown);
+      if (applied.ok && !applied.value.isApplied) return 'unconfirmed';
+      return told(Promise.resolve(applied.ok ? ok(applied.value.rows) : applied));
+    },
+    async ownersIn(lines: string) {
+      const checked = await mapping.check(`${HEAD}${lines}`);
+      return checked.ok && checked.value.map(({ verdict }) => verdict.type === 'link' && verdict.owner?.name);
+    },
     raw: (csv: string) => told(mapping.check(csv)),
   };
 }
@@ -117,7 +129,7 @@ describe('an imported row', () => {
     const { judge, searched } = given({ places, emails: { ada: 'office7@lighthouse.example' } });
 
     expect(await judge(',office7@lighthouse.example,UADA,,')).toEqual(['link']);
-    expect(searched).toEqual(['office7@lighthouse.example', 'office', 'ada stone']);
+    expect(searched.slice(0, 3)).toEqual(['office7@lighthouse.example', 'office', 'ada stone']);
   });
 
   it.each<[string, Partial<SlackMember>, string]>([
@@ -280,4 +292,43 @@ it('exports every link of a site with more than 5,000', async () => {
   const csv = csvText(await mapping.exportAll());
 
   expect(new Set(csv.match(/^person-\d+/gm)).size).toBe(5_001);
+});
+
+describe('a Slack user who is someone else’s', () => {
+  const LINES = 'ada,,UBEN,,\ncleo,,UCLEO,,';
+  const TO_BEN = { pair: 'ada T1:UBEN', owner: BEN };
+  const TO_CLEO = { pair: 'cleo T1:UCLEO' };
+
+  it('is recognized by a search in Jira', async () => {
+    expect(await given().ownersIn(LINES)).toEqual(['ben', undefined]);
+  });
+
+  it('is recognized by an address that Baton remembers, which Jira’s search no longer finds', async () => {
+    const { store, ownersIn, searched } = given({ emails: { ben: 'gone@lighthouse.example' } });
+    await saveAddressOwners(store, new Map([[BEN, emailOf('ben')]]));
+
+    expect(await ownersIn('ada,,UBEN,,')).toEqual(['ben']);
+    expect(searched).toEqual([]);
+  });
+
+  it.each<[string, ShownLink[] | undefined]>([
+    ['without a preview', undefined],
+    ['if the preview had no warning', [{ pair: TO_BEN.pair }, TO_CLEO]],
+    ['if the preview named another owner', [{ ...TO_BEN, owner: CLEO }, TO_CLEO]],
+    ['if the preview had another Slack user', [{ ...TO_BEN, pair: 'ada T1:UADA' }, TO_CLEO]],
+    ['if the preview lacked another of the links', [TO_BEN]],
+  ])('keeps the whole file from being applied %s', async (_when, shown) => {
+    const { apply, links } = given();
+
+    expect(await apply(LINES, shown)).toBe('unconfirmed');
+    expect((await links.list()).links).toEqual([]);
+  });
+
+  it('is linked once that is confirmed, and a repeat reports the same result', async () => {
+    const { apply, audited } = given();
+
+    expect(await apply(LINES, [TO_BEN, TO_CLEO])).toEqual(['link', 'link']);
+    expect(await apply(LINES, [TO_BEN, TO_CLEO])).toEqual(['link', 'link']);
+    expect(audited()).toHaveLength(2);
+  });
 });

@@ -42,9 +42,23 @@ export type MappingFault =
   | 'slack-user-taken'
   | 'account-linked';
 
+export type NamedAccount = { readonly id: AccountId; readonly name: string };
+
+/** Whom a line links. `mapping.ts` adds `accountName` and `owner` after the checks. */
+export type MappedPeople = {
+  readonly account: AccountId;
+  readonly pair: SlackPair;
+  readonly member: Pick<SlackMember, 'name' | 'fullName' | 'email'>;
+  readonly accountName?: string;
+  /** Another account that has the Slack user's email address. Only set for a link that is yet to be made. */
+  readonly owner?: NamedAccount;
+};
+
+/** A new link as an admin saw it in a preview. `pair` is its `pairKeyOf`, and `owner` an account ID. */
+export type ShownLink = { readonly pair: string; readonly owner?: string };
+
 export type MappingVerdict =
-  | { readonly type: 'link'; readonly account: AccountId; readonly pair: SlackPair }
-  | { readonly type: 'unchanged' }
+  | ({ readonly type: 'link' | 'unchanged' } & MappedPeople)
   | { readonly type: 'refused'; readonly because: MappingFault };
 
 export type CheckedMappingRow = { readonly row: MappingRow; readonly verdict: MappingVerdict };
@@ -94,16 +108,40 @@ export function checkRows(
     if (seenAccounts.has(account.value) || isUserSeen) return refused('duplicate');
     seenAccounts.add(account.value);
     seenUsers.add(slackUserKey(pair));
-    return checkPair(account.value, pair, links);
+    return checkPair({ account: account.value, pair, member }, links);
   };
   return new Map(rows.map((resolved) => [resolved.row, check(resolved)]));
 }
 
-function checkPair(account: AccountId, pair: SlackPair, links: LinkLookup): MappingVerdict {
+function checkPair(people: MappedPeople, links: LinkLookup): MappingVerdict {
+  const { account, pair } = people;
   const existing = { ofAccount: links.ofAccount(account), ofUser: links.ofUser(pair) };
   const decided = decideLink(existing, { account, ...pair, trust: 'admin', by: account });
   if (!decided.ok) return refused(decided.error);
-  return decided.value === 'link' ? { type: 'link', account, pair } : { type: 'unchanged' };
+  return { type: decided.value, ...people };
+}
+
+export const pairKeyOf = ({ account, pair }: MappedPeople): string => `${account} ${slackUserKey(pair)}`;
+
+/**
+ * Whether an admin must see these rows before they are applied. After a preview, each new link must be as it was
+ * `shown`. Without one, only a link to someone else's Slack user needs a confirmation.
+ */
+export function needsConfirmation(rows: readonly CheckedMappingRow[], shown?: readonly ShownLink[]): boolean {
+  const newLinks = rows.flatMap(({ verdict }) => (verdict.type === 'link' ? [verdict] : []));
+  if (shown === undefined) return newLinks.some(({ owner }) => owner !== undefined);
+  const shownByPair = new Map(shown.map((link) => [link.pair, link]));
+  return newLinks.some((link) => {
+    const seen = shownByPair.get(pairKeyOf(link));
+    return seen === undefined || seen.owner !== link.owner?.id;
+  });
+}
+
+/** Reports a link that was `shown` as new and exists by now as made, so that a repeated call has the same result. */
+export function asConfirmed(verdict: MappingVerdict, shown: readonly ShownLink[] = []): MappingVerdict {
+  if (verdict.type !== 'unchanged') return verdict;
+  const key = pairKeyOf(verdict);
+  return shown.some(({ pair }) => pair === key) ? { ...verdict, type: 'link' } : verdict;
 }
 
 const isComplete = ({ accountId, email, slackUserId, slackEmail }: MappingRow): boolean =>

@@ -12,6 +12,9 @@ export const accountTexts = {
   remove: 'Remove link',
   removed: 'Link removed',
   notRemoved: 'Couldn’t remove the link',
+  someoneElses: (owner: string) => `This Slack user is ${owner}’s`,
+  ifLinked: (owner: string, account: string) =>
+    `If you link it, ${owner} gets ${account}’s messages there instead of their own, and may be able to decide as ${account}.`,
   trust: {
     what: 'who can decide from Slack',
     label: 'Who can decide from Slack',
@@ -35,7 +38,10 @@ export const accountTexts = {
       `To be linked: ${linked}. Linked before: ${same}. Refused: ${refused}.`,
     applied: (linked: number, same: number, refused: number) =>
       `Linked: ${linked}. Linked before: ${same}. Refused: ${refused}.`,
-    columns: { line: 'Line', account: 'Account', slack: 'Slack user', problem: 'Why not' },
+    columns: { line: 'Line', account: 'Account', slack: 'Slack user', problem: 'Why not', warning: 'Warning' },
+    someoneElses: (count: number) =>
+      plural(count, '# Slack user belongs to someone else.', '# Slack users belong to someone else.'),
+    changed: 'Nothing was linked, because the result is no longer what you saw. Check the links again.',
     apply: (count: number) => plural(count, 'Link # person', 'Link # people'),
     imported: 'Links imported',
     notImported: 'Couldn’t import the file',

@@ -1,7 +1,7 @@
 import Button from '@atlaskit/button/new';
 import { type ReactElement, useState } from 'react';
-import type { PersonPageView, PersonView } from '../../../../../src/app/contract';
-import { useChange, whenAccepted } from '../../api';
+import type { NewLinkView, PersonPageView, PersonView } from '../../../../../src/app/contract';
+import { announce, useChange, whenAccepted } from '../../api';
 import { useNavigation } from '../../frame/navigation';
 import { firstNameOf, fullNameOf } from '../../people/account';
 import { type PeopleNames, usePeople } from '../../people/people';
@@ -12,6 +12,7 @@ import { Outcome } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
 import { FormDialog } from '../../ui/form-dialog';
 import { refusalAt } from '../../ui/refusals';
+import { Message } from '../../ui/status';
 import { TextField } from '../../ui/text-field';
 import styles from './people.module.css';
 import { PERSON_READS } from './reads';
@@ -59,13 +60,31 @@ export function SlackLink({ person, link }: { person: PersonPageView; link: () =
 
 export function LinkDialog({ person, close }: { person: PersonPageView; close: () => void }): ReactElement {
   const [slackUser, setSlackUser] = useState('');
-  const link = useChange('people/link', { done: texts.done, outdates: PERSON_READS });
+  const [toConfirm, setToConfirm] = useState<NewLinkView>();
+  const link = useChange('people/link', { outdates: PERSON_READS });
+
+  function send(): void {
+    link.mutate(
+      { accountId: person.accountId, slackUser, shown: toConfirm && [toConfirm.shown] },
+      whenAccepted((answer) => {
+        if (answer.toConfirm !== undefined) return setToConfirm(answer.toConfirm);
+        announce(texts.done);
+        close();
+      }),
+    );
+  }
+
+  function type(text: string): void {
+    setSlackUser(text);
+    setToConfirm(undefined);
+  }
+
   return (
     <FormDialog
       title={texts.dialog(fullNameOf(person))}
-      confirm={texts.confirm}
+      confirm={toConfirm?.owner === undefined ? texts.confirm : texts.confirmAnyway}
       isSending={link.isPending}
-      send={() => link.mutate({ accountId: person.accountId, slackUser }, whenAccepted(close))}
+      send={send}
       close={close}
     >
       <TextField
@@ -74,9 +93,18 @@ export function LinkDialog({ person, close }: { person: PersonPageView; close: (
         error={refusalAt(link.data, 'slackUser')}
         autoComplete="off"
         value={slackUser}
-        onChange={setSlackUser}
+        onChange={type}
       />
+      {toConfirm && <Question link={toConfirm} />}
       <Outcome change={link} what={texts.failed} inputs={['slackUser']} />
     </FormDialog>
   );
 }
+
+const Question = ({ link: { account, slackUser, owner } }: { link: NewLinkView }): ReactElement => (
+  <div className="field">
+    <Message tone="warning" title={owner && accountTexts.someoneElses(owner)}>
+      <p>{owner === undefined ? texts.changed(slackUser) : accountTexts.ifLinked(owner, account)}</p>
+    </Message>
+  </div>
+);
