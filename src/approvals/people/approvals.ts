@@ -5,6 +5,7 @@ import type { PlaceResult } from '../../features/replacement/kinds';
 import { createViewerNames } from '../../site/subjects/access/viewer-names';
 import { type InvolvedPeople, subjectRef } from '../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../core/command';
+import { passesOnRequester } from '../core/commands/replace';
 import type { Approval } from '../core/model';
 import {
   dependsOn,
@@ -112,7 +113,9 @@ export function createApprovalReplacer(services: ApprovalServices): Replacer {
       const names = await fetchVisibleNames(found);
       const shown = found.flatMap((approval) => {
         const name = names.get(approval.id);
-        return name === undefined ? [] : [{ id: approval.id, ...name, waits: waitsFor(approval, person) }];
+        if (name === undefined) return [];
+        const isRequester = passesOnRequester(approval, person) || undefined;
+        return [{ id: approval.id, ...name, waits: waitsFor(approval, person), isRequester }];
       });
       return { places: shown, hidden: found.length - shown.length, cursor };
     },

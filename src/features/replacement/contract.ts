@@ -12,10 +12,14 @@ export type PlaceRef = { kind: PlaceKind; id: string };
 /** `name` is short, such as a key. `title` is the full title if that differs. */
 export type PlaceName = { name: string; title?: string };
 
-/**
- * A place that names the person. `waits` says when an approval needs them; `again` means only if a step starts over.
- */
-export type ReplaceablePlace = PlaceRef & PlaceName & { waits?: 'stuck' | 'now' | 'later' | 'again' };
+/** A place that names the person. */
+export type ReplaceablePlace = PlaceRef &
+  PlaceName & {
+    /** When an approval needs the person. `again` means only if a step starts over. */
+    waits?: 'stuck' | 'now' | 'later' | 'again';
+    /** Set for an open approval that the person requested. Their successor becomes its requester. */
+    isRequester?: true;
+  };
 
 /** `hidden` counts the places that the admin can't open. `cursors` has a cursor for each kind with more to search. */
 export type FoundPlaces = {

@@ -322,6 +322,21 @@ describe('bulk actions', () => {
     ]);
   });
 
+  it('counts no reminder to an approver who was deactivated an hour ago, and shows the row as stuck', async () => {
+    const story = await open();
+    await story.define('Either', [step(['ben', 'cleo'], { quorum: { type: 'any' } })]);
+    const approvalIds = [(await story.start('Review')).id, (await story.start('Either', { place: SHOP_2 })).id];
+    story.sandbox.jira.setActive(ben.accountId, false);
+    await story.hours(1);
+
+    expect(await act(story, 'all/remind', 'ada', { approvalIds })).toMatchObject([
+      { outcome: 'skipped', text: expect.stringContaining('stuck'), row: { stuck: { deactivated: [ben.accountId] } } },
+      { outcome: 'done', row: { open: { waitingFor: [cleo.accountId] } } },
+    ]);
+    await story.settle(1);
+    expect(namesOf(await allApprovals(story, { state: 'stuck' }))).toEqual(['SHOP-1: stuck']);
+  });
+
   it('reports a reassignment that succeeded in one step, and why it failed in another', async () => {
     const story = await open();
     await story.define('Both', [step(['ben']), step(['ben', 'cleo'], { name: 'Legal', together: true })]);

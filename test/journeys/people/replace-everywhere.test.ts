@@ -3,6 +3,7 @@ import type { Fault } from '../../../sandbox/faults';
 import type { SandboxOptions } from '../../../sandbox/sandbox';
 import type { PlaceRef } from '../../../src/app/contract';
 import { DAY_MS } from '../../support/builders';
+import { allApprovals } from '../../support/filled-site';
 import { choicesOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, RETURN_POLICY, SHOP_2, type Story, step } from '../../support/story';
 import { RELEASE_MANAGERS } from '../../support/work-story';
@@ -367,4 +368,20 @@ describe('Replace everywhere', () => {
       expect.soft(sandbox.faults.list(), `call ${atCall}`).toEqual([]);
     }
   });
+});
+
+it('says that the successor becomes the requester, and then lists the approval under both', async () => {
+  const story = await openStory();
+  await story.define('Sign-off', [step(['dev'])]);
+  const { id } = await story.start('Sign-off', { by: 'ben' });
+  await story.settle(1);
+  expect((await find(story)).places).toMatchObject([{ id, isRequester: true }]);
+
+  accepted(await start(story, [{ kind: 'approval', id }]));
+  await story.settle(2);
+
+  for (const requester of [BEN, CLEO]) {
+    const { rows } = await allApprovals(story, { requester });
+    expect(rows).toMatchObject([{ requester: CLEO, evidence: { originalRequester: BEN } }]);
+  }
 });

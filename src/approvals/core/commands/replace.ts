@@ -1,4 +1,4 @@
-import type { Instant } from '../../../base/shared/brand';
+import type { AccountId, Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { may } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
@@ -98,11 +98,16 @@ function replaceOwnerAndRequester(approval: PendingApproval, command: ReplaceCom
   const passiveEditors = approval.passiveEditors?.map((editor) =>
     editor.voucher === from ? { id: editor.id } : editor,
   );
-  const requesterFields =
-    approval.requester === from ? { ...withRequester(approval, to), requesterSince: at, passiveEditors } : {};
+  const requesterFields = passesOnRequester(approval, from)
+    ? { ...withRequester(approval, to), requesterSince: at, passiveEditors }
+    : {};
   // `requesterCheck` says whether the replaced person's account is active, so the new person needs a new check.
   return { ...approval, definition, ...requesterFields, requesterCheck: undefined };
 }
+
+/** Whether replacing this person gives the approval a new requester. */
+export const passesOnRequester = (approval: Approval, from: AccountId): boolean =>
+  approval.status === 'pending' && approval.requester === from && actingRequester(approval) === from;
 
 /** One event for each seat that is being asked now, and one for all the other roles together. */
 function replacementEvents(

@@ -24,6 +24,7 @@ const NOT_ALLOWED = {
 };
 const OWN_REQUEST = 'This is your own request, so only the approver or a Jira admin can reassign it.';
 const NOT_WAITING = { remind: 'There is nobody to remind.', reassign: 'This approval isn’t waiting for that person.' };
+const STUCK = 'This approval is stuck, so there is nobody to remind.';
 const SECOND_STEP = 'This person also has a say in another step.';
 const WAITS_FOR_REQUESTER = 'This approval is waiting for its requester.';
 const NO_ACCESS: Record<Subject['kind'], string> = {
@@ -57,6 +58,7 @@ export function skipFor(type: 'remind' | 'reassign', approval: Approval, cause: 
   if (approval.status !== 'pending') return { because: 'closed', text: 'This approval is closed.' };
   if (refusal === undefined || NOT_WAITING_REFUSALS.has(refusal)) {
     const { holdUp } = waitStateOf(approval);
+    if (type === 'remind' && holdUp === 'stuck') return { because: 'not-waiting', text: STUCK };
     return {
       because: 'not-waiting',
       text: holdUp === 'outdated' || holdUp === 'returned' ? WAITS_FOR_REQUESTER : NOT_WAITING[type],

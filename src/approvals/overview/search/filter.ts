@@ -8,6 +8,7 @@ import { vacatedIn } from '../../core/steps/vacancies';
 import { awaitsModerator, closingModeratorOf } from '../../core/steps/vote';
 import { deactivatedIn, isRunning, undecidedIn } from '../../core/steps/waiting';
 import { stepsByDefinedStep } from '../../core/table/rows';
+import { realRequestersOf } from '../../core/turns/passive-editors';
 import {
   type IndexedStage,
   indexedStageOf,
@@ -49,6 +50,7 @@ export type ListFilter = {
   readonly stepName?: string;
   /** A person who has yet to decide or has requested changes, or who was asked or decided if the approval is closed. */
   readonly approver?: PersonId;
+  /** The requester, or one whom an admin has replaced. */
   readonly requester?: AccountId;
   /** Words that must all occur in the subject's key or title. */
   readonly text?: string;
@@ -78,10 +80,16 @@ export function matchesRecord(filter: ListFilter, approval: Approval): boolean {
     listedAt(approval) >= from &&
     listedAt(approval) <= to &&
     (definitionId === undefined || approval.definition.id === definitionId) &&
-    (requester === undefined || approval.requester === requester) &&
+    (requester === undefined || isRequestedBy(approval, requester)) &&
     (step === undefined || hasReached(approval, step, filter.stepName)) &&
     (approver === undefined || approversOf(approval).includes(approver))
   );
+}
+
+/** Unless its own requester was replaced, an approval's former requesters are only those of earlier requests. */
+function isRequestedBy(approval: Approval, person: AccountId): boolean {
+  if (approval.requester === person) return true;
+  return approval.requesterSince !== undefined && realRequestersOf(approval).includes(person);
 }
 
 /** `position` is the step's in the definition, where a table is one step. */

@@ -13,6 +13,8 @@ export const allApprovalsTexts = {
 
   show: 'Show',
   counts: { open: 'Open', overdue: 'Overdue', stuck: 'Stuck', outdated: 'Outdated', closed: 'Closed' },
+  countsIgnoreFilters: (hasSpace: boolean) =>
+    `These counts are for ${hasSpace ? 'the whole space' : 'all approvals'}. Your ${hasSpace ? 'other ' : ''}filters narrow only the list.`,
 
   search: 'Search by key or title',
   space: {
@@ -71,7 +73,7 @@ export const allApprovalsTexts = {
     resubmit: 'Requester, to submit again',
     'cancel-needless': 'Requester, to cancel',
     answer: 'To answer a question',
-    unblock: 'To get it moving',
+    unblock: 'To fix what is stuck, not to decide',
     'lift-hold': 'To give Baton access',
   },
   sinceApproval: 'since approval',
@@ -201,9 +203,10 @@ export const allApprovalsTexts = {
 
 export const bulkTexts = {
   selection: 'Selected approvals',
-  selectAll: 'Select all',
+  selectAll: (count: number) => `Select all ${formatNumber(count)} shown`,
   select: (name: string) => `Select ${name}`,
   selected: (count: number) => `${formatNumber(count)} selected`,
+  onlyShown: 'The list has more. Only the rows that are shown are selected.',
   remind: 'Remind',
   reassign: 'Reassign…',
   clear: 'Clear',

@@ -28,11 +28,17 @@ const inPlaces = (count: number) => plural(count, '# place', '# places');
 
 const inRounds = ({ waits }: ReplaceablePlace): boolean => waits === 'again';
 
-function inApprovals(places: readonly ReplaceablePlace[], _pair: Pair, showsAll: boolean): readonly string[] {
+function inApprovals(places: readonly ReplaceablePlace[], { from, to }: Pair, showsAll: boolean): readonly string[] {
+  const requested = places.filter(({ isRequester }) => isRequester);
   const [certain, again] = [places.filter((each) => !inRounds(each)), places.filter(inRounds)];
   return [
     ...(certain.length === 0 ? [] : [some(certain, showsAll)]),
     ...(again.length === 0 ? [] : [`Only if a step asks again: ${some(again, showsAll)}`]),
+    ...(requested.length === 0
+      ? []
+      : [
+          `${to} becomes the requester of ${some(requested, showsAll)}. All approvals and its export still name ${from} as the first requester`,
+        ]),
   ];
 }
 
@@ -129,7 +135,9 @@ export const replaceTexts = {
   /** Whether `effects` hides some names until Show all is clicked. */
   hidesNames: (kind: PlaceKind, places: readonly ReplaceablePlace[]) =>
     (kind === 'approval' || kind === 'definition') &&
-    (isCut(places.filter(inRounds)) || isCut(places.filter((each) => !inRounds(each)))),
+    (isCut(places.filter(({ isRequester }) => isRequester)) ||
+      isCut(places.filter(inRounds)) ||
+      isCut(places.filter((each) => !inRounds(each)))),
   showAll: 'Show all',
   showFewer: 'Show fewer',
   stays: (from: string) => `${from} isn’t replaced here`,

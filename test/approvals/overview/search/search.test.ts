@@ -150,6 +150,7 @@ describe('matchesRecord', () => {
   const steps = [userStep([ADA, BEN]), userStep([CLEO])];
   const running = played(steps, decision(ADA)).next;
   const rejected = played(steps, decision(ADA, 'reject', 'No.')).next;
+  const replaced = { ...running, formerRequesters: [ADA], requesterSince: START };
 
   it.each<[string, Approval, Partial<ListFilter>, boolean]>([
     ['an approver who has yet to decide', running, { approver: BEN }, true],
@@ -164,6 +165,15 @@ describe('matchesRecord', () => {
     ['a step that never ran', rejected, { step: 1 }, false],
     ['its requester', running, { requester: RITA }, true],
     ['another requester', running, { requester: ADA }, false],
+    ['the requester who was replaced', replaced, { requester: ADA }, true],
+    ['the requester who took over', replaced, { requester: RITA }, true],
+    [
+      'an editor who only counts as a requester',
+      { ...replaced, passiveEditors: [{ id: ADA }] },
+      { requester: ADA },
+      false,
+    ],
+    ['the requester of an earlier request', { ...running, formerRequesters: [ADA] }, { requester: ADA }, false],
     ['the same key in the other product', running, { space: { ...running.subject, kind: 'page' } }, false],
   ])('evaluates a filter for %s', (_, approval, filter, expected) => {
     const stages = [...STATE_STAGES.open, ...STATE_STAGES.closed];

@@ -11,16 +11,21 @@ import type { Bulk, BulkRun } from './use-bulk';
 /** Loaded lazily, because Atlaskit's modal and select are larger than the rest of the page. */
 const ReassignDialog = lazy(async () => ({ default: (await import('./bulk-reassign-dialog')).BulkReassignDialog }));
 
-type Props = { bulk: Bulk; people: PeopleNames; approver: string | undefined };
+/** `leavesOutRows` means that every loaded row is selected, but the list has more. */
+type Props = { bulk: Bulk; people: PeopleNames; approver: string | undefined; leavesOutRows: boolean };
 
 /** The actions for the selected rows, then their progress, and then their result. */
-export function BulkBar({ bulk, people, approver }: Props): ReactElement {
+export function BulkBar({ bulk, people, approver, leavesOutRows }: Props): ReactElement {
   const { run, selected, reassigning } = bulk;
   return (
     <>
       {run === undefined && selected.length === 0 ? null : (
         <FloatingBar label={texts.selection}>
-          {run === undefined ? <Actions bulk={bulk} /> : <Result run={run} bulk={bulk} hasFocus={!reassigning} />}
+          {run === undefined ? (
+            <Actions bulk={bulk} leavesOutRows={leavesOutRows} />
+          ) : (
+            <Result run={run} bulk={bulk} hasFocus={!reassigning} />
+          )}
         </FloatingBar>
       )}
       {reassigning && (
@@ -32,7 +37,7 @@ export function BulkBar({ bulk, people, approver }: Props): ReactElement {
   );
 }
 
-function Actions({ bulk }: { bulk: Bulk }): ReactElement {
+function Actions({ bulk, leavesOutRows }: Pick<Props, 'bulk' | 'leavesOutRows'>): ReactElement {
   const { selected, rights } = bulk;
   const mayRemind = selected.some(rights.mayRemind);
   const mayReassign = selected.some((row) => rights.seatsIn(row).length > 0);
@@ -40,7 +45,9 @@ function Actions({ bulk }: { bulk: Bulk }): ReactElement {
     remind: !mayRemind && selected.some(({ remind }) => remind !== undefined),
     reassign: !mayReassign && selected.some(({ reassign }) => reassign.length > 0),
   };
-  const hint = hintOf(lacksRight, mayRemind || mayReassign);
+  const hint = [leavesOutRows && texts.onlyShown, hintOf(lacksRight, mayRemind || mayReassign)]
+    .filter(Boolean)
+    .join(' ');
   return (
     <>
       <strong role="status">{texts.selected(selected.length)}</strong>

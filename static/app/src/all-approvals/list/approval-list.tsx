@@ -27,6 +27,7 @@ export function ApprovalList({ choices, open }: Props): ReactElement {
   const bulk = useBulk(choices, list.rows);
   const { pages, rows } = list;
   const hasWorkItems = rows.some(({ subject }) => subject.kind === 'work-item');
+  const leavesOutRows = pages.hasNextPage && rows.every((row) => row.open === undefined || bulk.isSelected(row));
   return (
     <>
       <Counts
@@ -37,6 +38,9 @@ export function ApprovalList({ choices, open }: Props): ReactElement {
           open({ ...choices, state: state === 'open' ? undefined : state, order: undefined, thorough: undefined })
         }
       />
+      {isSearched({ ...choices, thorough: undefined }) && (
+        <p className="secondary">{texts.countsIgnoreFilters(choices.space !== undefined)}</p>
+      )}
       <ApprovalFilters choices={choices} open={open} list={list} people={people} />
       <Unchecked products={list.unchecked} isRetrying={pages.isRefetching} retry={reloadList} />
       <BackfillNotice backfill={list.backfill} />
@@ -57,7 +61,7 @@ export function ApprovalList({ choices, open }: Props): ReactElement {
         )}
       </Loaded>
       {hasWorkItems ? <CountedInConfluence /> : null}
-      <BulkBar bulk={bulk} people={people} approver={choices.approver} />
+      <BulkBar bulk={bulk} people={people} approver={choices.approver} leavesOutRows={leavesOutRows} />
     </>
   );
 }

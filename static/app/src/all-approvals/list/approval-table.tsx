@@ -64,7 +64,14 @@ const isOpen = ({ open }: ApprovalRow): boolean => open !== undefined;
 
 const selectColumn = (rows: readonly ApprovalRow[], { isSelected, select }: Bulk): Column<ApprovalRow> => ({
   title: titles.select,
-  header: <SelectBox label={bulkTexts.selectAll} rows={rows.filter(isOpen)} isSelected={isSelected} select={select} />,
+  header: (
+    <SelectBox
+      label={bulkTexts.selectAll(rows.filter(isOpen).length)}
+      rows={rows.filter(isOpen)}
+      isSelected={isSelected}
+      select={select}
+    />
+  ),
   cell: (row) => (
     <SelectBox
       label={bulkTexts.select(nameOfRow(row))}
@@ -107,7 +114,8 @@ function timeColumn(choices: ListChoices, open: Props['open']): Column<ApprovalR
 /** A closed approval also says what was decided on, and under which rules. */
 function SubjectCell({ row, people }: CellProps): ReactElement {
   const { subject, definition, requester, closed } = row;
-  const { definitionVersion, originalRequester = requester, pageVersion } = (closed && row.evidence) ?? {};
+  const { definitionVersion, pageVersion } = (closed && row.evidence) ?? {};
+  const { originalRequester = requester } = row.evidence ?? {};
   const origin = joined(
     definitionVersion === undefined ? definition.name : texts.evidence.definition(definition.name, definitionVersion),
     people.nameOf(requester),

@@ -34,10 +34,13 @@ export const reloadList = list.reload;
 export function showChanged(changed: readonly ApprovalRow[]): void {
   if (changed.length === 0) return;
   const byId = new Map(changed.map((row) => [row.approvalId, row]));
+  // The result of an action has no evidence, so a row keeps its own.
+  function update(row: ApprovalRow): ApprovalRow {
+    const next = byId.get(row.approvalId);
+    return next === undefined ? row : { ...next, evidence: row.evidence };
+  }
   const patch = (page: Answer<ApprovalList>): Answer<ApprovalList> =>
-    page.ok
-      ? { ...page, value: { ...page.value, rows: page.value.rows.map((row) => byId.get(row.approvalId) ?? row) } }
-      : page;
+    page.ok ? { ...page, value: { ...page.value, rows: page.value.rows.map(update) } } : page;
   for (const [key, data] of queries.getQueriesData<Pages>({ queryKey: ['all/approvals'] })) {
     if (data !== undefined) replaceAnswer(key, { ...data, pages: data.pages.map(patch) });
   }
