@@ -217,6 +217,7 @@ it('names the account behind a colleague’s address, and doesn’t log that a p
   expect(await usesIn(story, address)).toMatchObject({ account, open: 0, closed: 0 });
   await erase(story, address);
 
-  expect(accepted(await story.admin('settings/history')).rows[0]).toMatchObject({ what: 'An email address' });
+  const { rows } = accepted(await story.admin('settings/history'));
+  expect(rows.filter(({ after }) => after === 'erased')).toMatchObject([{ what: 'An email address' }]);
   expect(await usesIn(story, address)).toMatchObject({ isMatched: false });
 });

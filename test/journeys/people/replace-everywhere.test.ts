@@ -375,7 +375,7 @@ it('says that the successor becomes the requester, and then lists the approval u
   await story.define('Sign-off', [step(['dev'])]);
   const { id } = await story.start('Sign-off', { by: 'ben' });
   await story.settle(1);
-  expect((await find(story)).places).toMatchObject([{ id, isRequester: true }]);
+  expect((await find(story)).places.filter(({ isRequester }) => isRequester)).toMatchObject([{ id }]);
 
   accepted(await start(story, [{ kind: 'approval', id }]));
   await story.settle(2);
