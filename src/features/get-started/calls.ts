@@ -5,6 +5,7 @@ import { type Answer, answered, refused } from '../../base/shared/answer';
 import type { AccountId, Administrator } from '../../base/shared/brand';
 import { PermanentError, TransientError } from '../../base/shared/errors';
 import { ok } from '../../base/shared/result';
+import type { WorkspaceMaintenance } from '../../messaging/bridge/workspace-maintenance';
 import type { Connections } from '../../messaging/workspaces/connections';
 import { chooseEmailOnly, endEmailOnly, hasChosenEmailOnly } from '../../messaging/workspaces/email-only';
 import { isUsable } from '../../messaging/workspaces/model';
@@ -12,14 +13,13 @@ import type { SlackMember, SlackPair } from '../../site/people/core/model';
 import type { Directory } from '../../site/people/directory';
 import type { Links } from '../../site/people/links';
 import { call } from '../call';
-import type { SlackCalls } from '../slack-setup/calls';
 import type { CheckClient } from './check-client';
 import type { ClientVerdict, OwnSlackView, SetupChoices } from './contract';
 import { loadProgress, saveProgress } from './progress';
 
 type Deps = ChangeLogPorts & {
   connections: Pick<Connections, 'all' | 'change'>;
-  slack: Pick<SlackCalls, 'slack/contacts'>;
+  workspaceMaintenance: Pick<WorkspaceMaintenance, 'findAdminContacts'>;
   checkClient: CheckClient;
   people: {
     directory: Pick<Directory, 'find'>;
@@ -34,7 +34,7 @@ const clientInput = z.object({ clientId: credential, clientSecret: credential })
 
 /** Creates the calls of the "Get started" page. */
 export function createSetupCalls(deps: Deps) {
-  const { store, connections, slack, checkClient, people } = deps;
+  const { store, connections, workspaceMaintenance, checkClient, people } = deps;
 
   async function loadChoices(): Promise<Answer<SetupChoices>> {
     const [progress, secrets] = await Promise.all([loadProgress(store), connections.all()]);
@@ -95,10 +95,10 @@ export function createSetupCalls(deps: Deps) {
       run: async (input): Promise<Answer<ClientVerdict>> => answered(await checkClient(input)),
     }),
 
-    /** Lists the accounts of Baton's contacts. With `help` access, anyone who is signed in can call it. */
+    /** Lists the admins among Baton's contacts. With `help` access, anyone who is signed in can call it. */
     'setup/contacts': call({
       access: 'help',
-      run: (_input, caller) => slack['slack/contacts'](caller, {}),
+      run: async () => answered({ accounts: await workspaceMaintenance.findAdminContacts() }),
     }),
 
     'setup/me': call({

@@ -9,8 +9,8 @@ export const getStarted = {
       import('./calls'),
       import('./check-client'),
     ]);
-    const { tokenExchange, calls: slack } = await openSlackSetup(services);
-    const { store, clock, ids, correlation, connections, people } = services;
+    const { tokenExchange } = await openSlackSetup(services);
+    const { store, clock, ids, correlation, connections, people, workspaceMaintenance } = services;
     return [
       createSetupCalls({
         store,
@@ -19,7 +19,7 @@ export const getStarted = {
         correlation,
         connections,
         people,
-        slack,
+        workspaceMaintenance,
         checkClient: createClientCheck(tokenExchange),
       }),
     ];

@@ -236,6 +236,8 @@ export function createSlackCalls(deps: SlackCallDeps) {
         accounts: z.array(contact).check(z.maxLength(MAX_CONTACTS, `must be at most ${MAX_CONTACTS} people`)),
       }),
       async run({ accounts }, { accountId: by }): Promise<Answer<ContactsView>> {
+        if (accounts.length > 0 && !(await deps.includesActiveAdmin(accounts)))
+          return refused('Add at least one active Jira admin. Only admins can open Health and fix what Baton reports.');
         await connections.change((secrets) => ok({ ...secrets, contacts: accounts }), by);
         await rememberAdmins(by);
         return answered(await contacts());

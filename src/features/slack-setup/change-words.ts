@@ -27,7 +27,7 @@ const CONNECTION_CHANGES: Record<ConnectionChange, SettingLabels> = {
   'shared-channel': { label: 'Channel with people from other companies' },
   'confirmed-channel': { label: 'Confirmed channel' },
   'shadow-channel': { label: 'Channel in shadow mode' },
-  contacts: { label: 'Contacts for lost connections' },
+  contacts: { label: 'Contacts' },
   'default-workspace': { label: 'Default workspace' },
   'app-name': { label: 'Name of the Slack app' },
   command: { label: 'Command in Slack' },
@@ -43,6 +43,9 @@ export const slackChangeWords: ChangeDescriber = (event) => {
   const { data } = changed.safeParse(event);
   const wording = data && WORDINGS[data.what];
   if (data === undefined || wording === undefined) return [];
+  const contact = data.what === 'contacts' ? (data.after ?? data.before) : undefined;
+  if (typeof contact === 'string')
+    return [{ what: data.after === undefined ? 'Contact removed' : 'Contact added', after: contact, arePeople: true }];
   const what = data.about === undefined ? wording.label : `${wording.label} of ${data.about}`;
   return [{ what, before: valueText(wording, data.before), after: valueText(wording, data.after) }];
 };

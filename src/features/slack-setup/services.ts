@@ -62,6 +62,7 @@ export function createSlackSetup(services: Services) {
       await services.ownerCheck.checkOwners({ withContacts: true });
       return workspaceMaintenance.contacts();
     },
+    includesActiveAdmin: workspaceMaintenance.includesActiveAdmin,
     rememberAdmins: workspaceMaintenance.rememberAdmins,
     listChannelUses: workspaceMaintenance.listChannelUses,
     checkChannels: workspaceMaintenance.checkChannels,

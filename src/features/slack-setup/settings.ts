@@ -41,6 +41,7 @@ export type SlackCallDeps = {
   /** Returns the channels in this workspace that the engines' settings use. */
   listChannelUses: (connection: Connection) => Promise<readonly NamedChannel[]>;
   contacts: () => Promise<Contacts>;
+  includesActiveAdmin: (accounts: readonly AccountId[]) => Promise<boolean>;
   /** Notes which of the contacts are admins. Only an admin's call can find out. */
   rememberAdmins: (caller: AccountId) => Promise<void>;
 };

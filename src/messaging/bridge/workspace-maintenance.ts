@@ -17,7 +17,15 @@ import type { RefusalId } from '../delivery/failures/slack-refusals';
 import { moveChannel } from '../workspaces/changes';
 import { type ChannelUse, createChannelCheck } from '../workspaces/channels-in-use';
 import type { Connection, Connections } from '../workspaces/connections';
-import { type ContactDeps, fetchAlertReaders, findContacts, noteVisit, rememberAdmins } from '../workspaces/contacts';
+import {
+  type ContactDeps,
+  fetchAlertReaders,
+  findAdminContacts,
+  findContacts,
+  includesActiveAdmin,
+  noteVisit,
+  rememberAdmins,
+} from '../workspaces/contacts';
 import type { ConnectionEvent } from '../workspaces/events';
 import { createConnectionHealth } from '../workspaces/health';
 import { isUsable } from '../workspaces/model';
@@ -136,6 +144,8 @@ export function createWorkspaceMaintenance(deps: Deps) {
     queueAskingAgain: (team: SlackTeamId) => queueAskingAgain(deps, team),
     countOpenRequests: (team: SlackTeamId) => countOpenRequests(deps, team),
     contacts: () => findContacts(contactDeps),
+    findAdminContacts: () => findAdminContacts(contactDeps),
+    includesActiveAdmin: (accounts: readonly AccountId[]) => includesActiveAdmin(contactDeps, accounts),
     fetchAlertReaders: () => fetchAlertReaders(contactDeps),
     noteVisit: (admin: AccountId) => noteVisit(contactDeps, admin),
     rememberAdmins: (admin: AccountId) => rememberAdmins(contactDeps, admin),

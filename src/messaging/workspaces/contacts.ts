@@ -25,16 +25,29 @@ export type ContactDeps = ChangeLogPorts & {
 };
 
 const RECENT_CHANGES = 50;
-/** Only admins make these changes. Other entries in the same list may be people changing their own settings. */
 /** The pages that an admin opens within this time count as one visit. */
 const VISIT_MS = 5 * MINUTE_MS;
+/** Only admins make these changes. Other entries in the same list may be people changing their own settings. */
 const ADMIN_CHANGES = ['slack-settings.changed', 'act-trust.changed'];
 
 /**
- * The people who hear of the site's problems: the chosen contacts, or else the admins who set up Baton, or else those
- * who last opened its settings. Deactivated people and former admins don't count. `maxAgeMs` is for cached profiles.
+ * The people who hear of the site's problems: the chosen contacts, and the default admins if Baton knows of no admin
+ * among them. Deactivated people and former admins don't count. `maxAgeMs` is for cached profiles.
  */
 export async function findContacts(deps: ContactDeps, maxAgeMs?: number): Promise<Contacts> {
+  const { chosen, admins } = await findChosenAndAdmins(deps, maxAgeMs);
+  return { accounts: [...new Set([...chosen, ...admins])], isChosen: chosen.length > 0 };
+}
+
+/** The contacts who can open Baton's settings. */
+export const findAdminContacts = async (deps: ContactDeps): Promise<readonly AccountId[]> =>
+  (await findChosenAndAdmins(deps)).admins;
+
+/** `admins` are those among the chosen, or else those who set up Baton, or else those who last opened its settings. */
+async function findChosenAndAdmins(
+  deps: ContactDeps,
+  maxAgeMs?: number,
+): Promise<Record<'chosen' | 'admins', readonly AccountId[]>> {
   const [{ contacts = [] }, { data }] = await Promise.all([deps.connections.all(), knownAdmins.load(deps.store)]);
   const formerAdmins = data.admins.filter(({ isFormer }) => isFormer).map(({ account }) => account);
 
@@ -45,10 +58,20 @@ export async function findContacts(deps: ContactDeps, maxAgeMs?: number): Promis
   }
 
   const chosen = await filterEligible(contacts);
-  if (chosen.length > 0) return { accounts: chosen, isChosen: true };
+  const chosenAdmins = chosen.filter((contact) => data.admins.some(({ account }) => account === contact));
+  if (chosenAdmins.length > 0) return { chosen, admins: chosenAdmins };
   const setupAdmins = await filterEligible(await loadSetupAdmins(deps));
-  if (setupAdmins.length > 0) return { accounts: setupAdmins, isChosen: false };
-  return { accounts: await filterEligible(lastVisitorsOf(data.admins)), isChosen: false };
+  if (setupAdmins.length > 0) return { chosen, admins: setupAdmins };
+  return { chosen, admins: await filterEligible(lastVisitorsOf(data.admins)) };
+}
+
+/** Asks Jira whether one of the accounts is an active admin. Works only in a call that an admin makes. */
+export async function includesActiveAdmin(deps: ContactDeps, accounts: readonly AccountId[]): Promise<boolean> {
+  const active = await deps.profiles.fetchActiveStatus(accounts, SKIP_CACHE);
+  for (const account of new Set(accounts)) {
+    if (active.get(account) === true && (await deps.jira.isOtherAdmin(account))) return true;
+  }
+  return false;
 }
 
 /** The contacts who are active right now. If Jira doesn't say, those who were active within the last day. */

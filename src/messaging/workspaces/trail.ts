@@ -53,7 +53,7 @@ export function changesBetween(before: SlackSecrets, after: SlackSecrets): reado
     ...defaultWorkspaceChanges(before, after),
     ...appNameChanges(before, after),
     ...credentialChanges(before, after),
-    ...(String(before.contacts ?? []) === String(after.contacts ?? []) ? [] : [{ what: 'contacts' } as const]),
+    ...contactChanges(before, after),
   ];
   return changed.map((details) => ({ type: 'slack-settings.changed', ...details }));
 }
@@ -79,6 +79,19 @@ const appNameChanges = (
   ...difference({ what: 'app-name' }, before.name, after.name),
   ...difference({ what: 'command' }, before.command, after.command),
 ];
+
+/** One change for each person, with their account as `before` if they were removed, or as `after` if they were added. */
+const contactChanges = (
+  { contacts: before = [] }: SlackSecrets,
+  { contacts: after = [] }: SlackSecrets,
+): readonly ChangeDetails[] =>
+  [...new Set([...before, ...after])].flatMap((account) =>
+    difference(
+      { what: 'contacts' },
+      before.find((contact) => contact === account),
+      after.find((contact) => contact === account),
+    ),
+  );
 
 function workspaceChanges(before: Connection | undefined, after: Connection | undefined): readonly ChangeDetails[] {
   if (before === undefined || after === undefined) {

@@ -14,6 +14,7 @@ async function givenLead(rule: object = {}) {
     pool: { people: [{ id: ANA }], summaries: 'off' },
     rule,
   });
+  desk.story.sandbox.jira.setAdmin(BERT, true);
   accepted(await desk.story.admin('slack/save-contacts', { accounts: [BERT, CHLOE] }));
   return {
     ...desk,

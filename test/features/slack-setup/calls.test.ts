@@ -64,6 +64,7 @@ async function givenSettings({
       listChannelUses: async () => [],
       contacts: async () => ({ accounts: [], isChosen: false }),
       rememberAdmins: async () => {},
+      includesActiveAdmin: async () => true,
       ...more,
     });
   const call = <Call extends SlackCall>(name: Call, payload: unknown = {}) =>

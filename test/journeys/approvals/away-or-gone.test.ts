@@ -334,6 +334,7 @@ describe('a requester who is deactivated', () => {
 
   it('is covered by the contacts if the owner is gone too, and the contacts see only what Jira shows them', async () => {
     await cleoRequests();
+    story.sandbox.jira.setAdmin(dev.accountId, true);
     accepted(await story.admin('slack/save-contacts', { accounts: [dev.accountId] }));
     await story.sandbox.jira.restrict('SHOP-1', { users: [ben.accountId, APP_ACCOUNT.accountId] }, ada.accountId);
     deactivate('cleo');

@@ -187,6 +187,7 @@ describe('a site without a license', () => {
 
   it('tells the contacts if the owner is deactivated', async () => {
     await open(0, WITHOUT_LICENSE);
+    story.sandbox.jira.setAdmin(BEN, true);
     accepted(await story.admin('slack/save-contacts', { accounts: [BEN] }));
     story.sandbox.jira.setActive(ADA, false);
     await story.labelItem('SHOP-1', BEN, { add: 'legal' });

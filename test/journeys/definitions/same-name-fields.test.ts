@@ -146,6 +146,7 @@ it('tells an owner who can’t open the work item about the field, but not the t
 it('tells the contacts if the owner has left', async () => {
   const story = await openFieldStory();
   await story.importDefinition({ ...WRONG, startWhen: atLeast(amount) });
+  story.sandbox.jira.setAdmin(PEOPLE.cleo.accountId, true);
   accepted(await story.admin('slack/save-contacts', { accounts: [PEOPLE.cleo.accountId] }));
   story.sandbox.jira.setActive(ADA, false);
   await story.hours(25);

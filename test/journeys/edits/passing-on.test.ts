@@ -23,6 +23,7 @@ const DEFINITIONS: Record<string, Options> = {
 async function openSite({ definition = '' }: Partial<TurnRow> = {}) {
   const policy = await openPolicy({ ...DEFINITIONS[definition], people: [person('gus', 'Gus Guest')] });
   const { sandbox } = policy;
+  policy.sandbox.jira.setAdmin(accountId('lea'), true);
   await policy.asAdmin('slack/save-contacts', { accounts: [accountId('lea')] });
   sandbox.confluence.setLicense(accountId('gus'), 'guest');
   await policy.start();

@@ -18,18 +18,57 @@ async function notifiedOfLostConnection(): Promise<readonly unknown[]> {
 }
 
 it('notifies only the chosen contacts of a lost connection', async () => {
+  story.sandbox.jira.setAdmin(ben.accountId, true);
   accepted(await choose(ben.accountId, cleo.accountId, ben.accountId));
 
   expect(await notifiedOfLostConnection()).toEqual(['ben@lighthouse.example', 'cleo@lighthouse.example']);
 });
 
 it('notifies the administrators who saved settings if all chosen contacts have left', async () => {
+  story.sandbox.jira.setAdmin(ben.accountId, true);
   accepted(await choose(ben.accountId));
   story.sandbox.jira.setActive(ben.accountId, false);
   await story.hours(25);
 
   expect(accepted(await story.admin('slack/contacts'))).toEqual({ accounts: [ada.accountId], isChosen: false });
   expect(await notifiedOfLostConnection()).toEqual(['ada@lighthouse.example']);
+});
+
+it('refuses a list without an active admin, but accepts an empty one', async () => {
+  story.sandbox.jira.setAdmin(cleo.accountId, true);
+  story.sandbox.jira.setActive(cleo.accountId, false);
+
+  for (const accounts of [[ben.accountId], [ben.accountId, cleo.accountId]])
+    expect(await choose(...accounts)).toMatchObject({ ok: false, error: expect.stringContaining('Jira admin') });
+  expect(accepted(await story.admin('slack/contacts'))).toEqual({ accounts: [ada.accountId], isChosen: false });
+  accepted(await choose());
+});
+
+it('also notifies the admin who set up Baton if the only admin among the contacts has left', async () => {
+  story.sandbox.jira.setAdmin(cleo.accountId, true);
+  accepted(await choose(ben.accountId, cleo.accountId));
+  story.sandbox.jira.setActive(cleo.accountId, false);
+
+  expect((await notifiedOfLostConnection()).toSorted()).toEqual(['ada@lighthouse.example', 'ben@lighthouse.example']);
+});
+
+it('names only admins as those who can help', async () => {
+  accepted(await choose(ben.accountId, ada.accountId));
+
+  expect(accepted(await story.admin('setup/contacts', {}, 'ben')).accounts).toEqual([ada.accountId]);
+});
+
+it('logs who became a contact, and who no longer is one', async () => {
+  accepted(await choose(ada.accountId, ben.accountId));
+  accepted(await choose(cleo.accountId, ada.accountId));
+  await story.settle(1);
+
+  const lines = accepted(await story.admin('settings/history')).rows.filter(({ what }) => what.startsWith('Contact'));
+  expect(lines.every(({ arePeople }) => arePeople)).toBe(true);
+  expect(lines.map(({ what, after }) => `${what} ${after}`).toSorted()).toEqual([
+    ...[ada, ben, cleo].map(({ accountId }) => `Contact added ${accountId}`),
+    `Contact removed ${ben.accountId}`,
+  ]);
 });
 
 it('refuses more than ten contacts', async () => {
@@ -93,9 +132,9 @@ describe('with a second admin', () => {
     accepted(await choose(ben.accountId, cleo.accountId));
 
     setAdmin('cleo', false);
-    expect(await contactsAfterVisit()).toEqual([ben.accountId]);
+    expect(await contactsAfterVisit()).toEqual([ben.accountId, ada.accountId]);
     await story.hours(25);
-    expect(await contactsAfterVisit()).toEqual([ben.accountId]);
+    expect(await contactsAfterVisit()).toEqual([ben.accountId, ada.accountId]);
 
     setAdmin('cleo', true);
     expect(await contactsAfterVisit()).toEqual([ben.accountId, cleo.accountId]);
@@ -106,9 +145,12 @@ describe('with a second admin', () => {
     await openHealth('cleo');
     expect(storedDocuments()).toContain(cleo.accountId);
 
+    accepted(await choose(cleo.accountId));
+
     story.sandbox.closeAccount(cleo.accountId);
     await story.hours(26);
 
+    expect(JSON.stringify(story.stored('audit'))).not.toContain(cleo.accountId);
     expect(storedDocuments()).not.toContain(cleo.accountId);
     await openHealth('ada');
   });

@@ -21,6 +21,7 @@ const FINISH = '21';
 let story: Story;
 beforeEach(async () => {
   story = await openStory();
+  story.sandbox.jira.setAdmin(PEOPLE.cleo.accountId, true);
   await story.admin('slack/save-contacts', { accounts: [PEOPLE.cleo.accountId] });
   return () => story.sandbox.close();
 });
@@ -237,6 +238,7 @@ describe('a site with neither Slack nor an email service', () => {
   beforeEach(async () => {
     await story.sandbox.close();
     story = await openStory({ prepare: false });
+    story.sandbox.jira.setAdmin(PEOPLE.cleo.accountId, true);
     accepted(await story.admin('slack/save-contacts', { accounts: [PEOPLE.cleo.accountId] }));
   });
   const emailsTo = (who: PersonName, pattern: RegExp) =>

@@ -7,7 +7,7 @@ export const siteSettingsTexts = {
     title: 'Contacts',
     edit: 'Edit contacts',
     none: 'No contacts yet',
-    hint: 'Up to 10 Jira admins. Leave it empty to tell the admins who have saved settings.',
+    hint: 'Up to 10 people, at least one of them a Jira admin. Leave it empty to tell the admins who have saved settings.',
     byDefault: 'Until you choose, they are the admins who have saved settings, or else those who last opened them.',
     save: 'Save',
     saved: 'Contacts saved',
