@@ -23,9 +23,16 @@ const row = z.object({
 });
 type Row = z.output<typeof row>;
 
-/** `content` is the part of the request that must be identical when the request is repeated. */
-type Write = { readonly tokenId: string; readonly key: string; readonly content: unknown };
-export type IdempotentRunner = (write: Write, work: (commandId: string) => Promise<ApiReply>) => Promise<ApiReply>;
+type Write = {
+  readonly tokenId: string;
+  /** The token's creator. If set, the same key and content also count as a repeat from another of their tokens. */
+  readonly owner?: string;
+  readonly key: string;
+  /** The part of the request that must be identical when the request is repeated. */
+  readonly content: unknown;
+};
+type Work = (commandId: string) => Promise<ApiReply>;
+export type IdempotentRunner = (write: Write, work: Work) => Promise<ApiReply>;
 
 export const KEY_HEADER = 'Idempotency-Key';
 export const KEY_FORMAT = /^[ -~]{1,200}$/;
@@ -93,13 +100,12 @@ export function createIdempotentRunner(
     }
   }
 
-  return async (write, work) => {
-    const key = sha256Of([write.tokenId, write.key]);
-    const commandId = ids.next('req');
+  /** `commandId` is used unless an earlier run has stored one under this key. */
+  async function runOnce(key: string, content: unknown, commandId: string, work: Work): Promise<ApiReply> {
     const expiresAt = clock.now() + ENTITY_TTL_SECONDS.request * 1_000;
     const begun = await begin(key, {
       v: 1,
-      fingerprint: sha256Of(write.content),
+      fingerprint: sha256Of(content),
       commandId,
       expiresAt,
       leasedUntil: 0,
@@ -122,7 +128,13 @@ export function createIdempotentRunner(
     } finally {
       await releaseLease(key, begun.value, changes);
     }
-  };
+  }
+
+  return ({ tokenId, owner, key, content }, work) =>
+    runOnce(sha256Of([tokenId, key]), content, ids.next('req'), (commandId) =>
+      // This row's key includes the content, so two scripts of one admin can use the same key for different requests.
+      owner === undefined ? work(commandId) : runOnce(sha256Of([owner, key, content]), content, commandId, work),
+    );
 }
 
 const asRepeat = ({ status, body }: ApiReply): ApiReply => ({ status, body: { ...body, repeated: true } });

@@ -123,7 +123,9 @@ export function createWebApi(
     if (!KEY_FORMAT.test(key) || secondKey !== undefined) return toReply(NO_KEY);
     // The receipt is the log entry about this request.
     noteOnReceipt({ id: key });
-    return runOncePerKey({ tokenId: token.id, key, content }, work);
+    // A write whose path names no record creates one, so its repeat must be known after the token was replaced too.
+    const owner = route.path.includes('{') ? undefined : token.createdBy;
+    return runOncePerKey({ tokenId: token.id, owner, key, content }, work);
   }
 
   /** A read that fails in a temporary outage gets a 503. Any other error is passed on to `replyToError`. */

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import type { Wait } from '../../../src/base/ports';
-import { createIdempotentRunner } from '../../../src/features/web-api/idempotency';
+import { createIdempotentRunner, type IdempotentRunner } from '../../../src/features/web-api/idempotency';
 import type { ApiReply } from '../../../src/features/web-api/outcome';
 import { fakeClock, fakeIds, fakeLog } from '../../support/fake-ports';
 import { createMemoryStore, type StoreInterceptor } from '../../support/memory-store';
 
-const WRITE = { tokenId: 'tok-1', key: 'k', content: 'start' };
+const WRITE: Parameters<IdempotentRunner>[0] = { tokenId: 'tok-1', key: 'k', content: 'start' };
 const wait: Wait = () => new Promise((resolve) => setImmediate(resolve));
 
 function given(interceptor: StoreInterceptor = async (_call, effect) => effect()) {
@@ -35,6 +35,18 @@ it('treats the same key from different tokens as separate', async () => {
   await send();
 
   expect((await send({ ...WRITE, tokenId: 'tok-2' })).body).toEqual({ run: 2 });
+});
+
+it.each([
+  ['repeats', { owner: 'ada' }, { run: 1, repeated: true }],
+  ['runs', { owner: 'ben' }, { run: 2 }],
+  ['runs', { owner: 'ada', content: 'other' }, { run: 2 }],
+  ['runs', { owner: 'ada', key: 'other' }, { run: 2 }],
+])('%s Ada’s creation that comes again from another token, with %j', async (_verb, change, body) => {
+  const { send } = given();
+  await send({ ...WRITE, owner: 'ada' });
+
+  expect((await send({ ...WRITE, tokenId: 'tok-2', ...change })).body).toEqual(body);
 });
 
 it('frees a key after seven days, even if it is still in the store', async () => {

@@ -117,6 +117,17 @@ it('explains what is wrong with a request, and leaves its idempotency key unused
   expect((await api.post('/v1/approvals', START, 'k')).approval.state).toBe('pending');
 });
 
+it('starts no second approval if a request is repeated with the token that replaced the first', async () => {
+  const story = await openStory();
+  const oldApi = await openApi(story);
+  const first = await oldApi.post('/v1/approvals', START, 'k');
+  await oldApi.post(`/v1/approvals/${first.approval.approval}/cancel`);
+  const newApi = await openApi(story, { name: 'Replacement' });
+
+  expect(await newApi.post('/v1/approvals', START, 'k')).toEqual({ ...first, repeated: true });
+  expect(story.stored('approval')).toHaveLength(1);
+});
+
 it('returns the first response to a repeated request, in any property order, until the stored copy expires', async () => {
   const story = await openStory();
   const api = await openApi(story);
@@ -126,7 +137,7 @@ it('returns the first response to a repeated request, in any property order, unt
   const { subject, definition } = START;
   expect(await api.post('/v1/approvals', { subject, definition }, 'k')).toEqual({ ...first, repeated: true });
   expect((await api.post('/v1/approvals', { ...START, requester: BEN }, 'k')).outcome).toBe('422 key-reused');
-  expect(story.stored('request')).toHaveLength(2);
+  expect(story.stored('request')).toHaveLength(3);
   await story.hours(10 * 24);
   expect(story.stored('request')).toEqual([]);
 });
