@@ -2,6 +2,7 @@ import type { AuditEntry } from '../../base/ledger/audit';
 import { toApprovalId } from '../../base/shared/brand';
 import type { DescriberFor, Description, EngineAudit } from '../../features/audit/engine';
 import type { SubjectKey } from '../../site/subjects/core/model';
+import { isTrial } from '../core/approval';
 import { approvalButtons } from '../notify/slack/actions';
 import type { Approval } from '../schema/approval-schema';
 import { type ApprovalEvent, approvalEvent } from '../schema/record-schema';
@@ -58,12 +59,15 @@ function describe(approval: Approval, entry: AuditEntry): Description | undefine
   };
 }
 
-function eventDetailsOf({ steps }: Approval, event: ApprovalEvent, sequence: number): Partial<Description> {
+function eventDetailsOf(approval: Approval, event: ApprovalEvent, sequence: number): Partial<Description> {
   if (event.type === 'approver.reassigned' || event.type === 'person.replaced')
     return { from: event.from, to: event.to };
-  if (event.type === 'approval.closed') return { before: 'pending', after: event.outcome };
+  if (event.type === 'approval.closed')
+    return { before: 'pending', after: isTrial(approval) ? 'tested' : event.outcome };
   if (event.type !== 'decision.made') return {};
   // An entry can lack the version, but the record has it for a decision that still stands.
-  const standing = steps[event.step]?.approvers.find(({ decision }) => decision?.sequence === sequence)?.decision;
+  const standing = approval.steps[event.step]?.approvers.find(
+    ({ decision }) => decision?.sequence === sequence,
+  )?.decision;
   return { source: event.via, content: { fingerprint: event.basis, version: event.version ?? standing?.version } };
 }

@@ -4,7 +4,7 @@ import type { TextWithPeople } from '../../base/shared/text/with-people';
 import { ARCHIVE_NAMES } from '../../site/subjects/core/archives';
 import { changeText, partName } from '../../site/subjects/core/change-text';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
-import { isPassedByVote } from '../core/approval';
+import { isPassedByVote, isTrial } from '../core/approval';
 import { withoutQuotes } from '../core/content/deleted-versions';
 import { uncheckedText } from '../core/content/unchecked';
 import type { ApprovalEvent, HistoryPage } from '../core/event';
@@ -236,7 +236,7 @@ function eventText(approval: Approval, event: ApprovalEvent): TextWithPeople {
     case 'approval.reopened':
       return reopenedText(event);
     case 'approval.settled':
-      return [`The outcome is final: ${event.outcome}`];
+      return [isTrial(approval) ? 'The test is over. It approves nothing' : `The outcome is final: ${event.outcome}`];
     case 'approval.renewing':
       return ['The approval was due for renewal'];
     case 'approval.lapsed':
@@ -372,6 +372,7 @@ const isClosingByRule = ({ byRule }: Approval, event: ApprovalEvent): boolean =>
 function closedText(approval: Approval, event: EventOf<'approval.closed'>): TextWithPeople {
   const { by, outcome } = event;
   if (outcome === 'cancelled' && by.type === 'account') return [person(by.accountId), ' cancelled the approval'];
+  if (isTrial(approval)) return ['The test request was closed'];
   if (isClosingByRule(approval, event)) return [BY_RULE];
   return [`The approval ended: ${outcome === 'approved' && isPassedByVote(approval) ? 'vote closed' : outcome}`];
 }

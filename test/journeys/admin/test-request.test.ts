@@ -106,6 +106,15 @@ it.each([403, 503])('can go back to a work item while Confluence answers every c
   expect(await result()).toEqual(PASSED);
 });
 
+it('is not recorded as an approval in the timeline or the audit export', async () => {
+  await sendAndApprove('SHOP-1');
+  await story.settle();
+
+  const timeline = JSON.stringify(accepted(await story.admin('audit/trace', { text: 'SHOP-1' })));
+  expect(timeline).toContain('The test is over. It approves nothing');
+  expect(timeline).not.toMatch(/(final|ended): approved|"after":"approved"/);
+});
+
 it('leads from a work item to a page', async () => {
   await sendAndApprove((await suggestion()).key);
   expect((await suggestion()).untested).toBe('page');

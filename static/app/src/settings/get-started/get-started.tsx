@@ -75,7 +75,8 @@ function leadOf(setup: Setup | undefined): string | undefined {
 
 function LoadedSetup({ setup, lookups, setByHand }: AlternativesProps & { lookups: Lookups }): ReactElement {
   const [expectsEvent, setExpectsEvent] = useState(false);
-  const showsSample = usesSlack(setup) && !isFinished(setup);
+  // Beside "Select Approve in Slack", people take the sample's button for the real one.
+  const showsSample = usesSlack(setup) && !isFinished(setup) && setup.trial.state !== 'waiting';
 
   function openSlack(url: string): void {
     void openTab(url);
