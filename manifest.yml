@@ -387,7 +387,7 @@ modules:
         - pages:
             - { title: Get started, route: get-started }
             - { title: Health, route: health }
-            - { title: History, route: history }
+            - { title: History and audit, route: history }
             - { title: People, route: people }
         - header: Configure
           pages:

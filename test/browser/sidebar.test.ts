@@ -55,13 +55,13 @@ it('reads the list of workspaces again only after 30 seconds', async () => {
   await open('Slack and email');
   await frame.getByRole('heading', { level: 2 }).first().waitFor();
 
-  await open('History');
+  await open('History and audit');
   await frame.getByRole('button', { name: 'More actions for the history' }).waitFor();
   await open('Slack and email');
   await frame.getByRole('heading', { name: 'Workspaces' }).waitFor();
   expect(reads).toBe(1);
 
-  await open('History');
+  await open('History and audit');
   await frame.getByRole('button', { name: 'More actions for the history' }).waitFor();
   await page.clock.fastForward(31_000);
   await open('Slack and email');

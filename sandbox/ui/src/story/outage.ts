@@ -45,7 +45,7 @@ export function outageChapter(sandbox: SandboxView): Chapter {
       {
         title: 'Admins see what is down, and since when.',
         hint: `Open “History” to find out what ${who} got.`,
-        path: sidebarPage('Baton’s settings', 'History'),
+        path: sidebarPage('Baton’s settings', 'History and audit'),
         done: isEmailed && sandbox.route.startsWith('history'),
         staysDone: true,
       },

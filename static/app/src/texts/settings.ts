@@ -7,7 +7,7 @@ export const settingsTexts = {
     slack: 'Slack and email',
     templates: 'Message templates',
     people: 'People',
-    history: 'History',
+    history: 'History and audit',
     automation: 'API and webhooks',
     changes: 'Site settings',
   },
