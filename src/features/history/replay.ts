@@ -2,7 +2,7 @@ import { INDEX_LAG_SECONDS } from '../../base/ledger/alarm';
 import type { Ports } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
 import { isExternal } from '../../base/shared/brand';
-import { lazilyFor } from '../../base/shared/lazily';
+import { lazily, lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
 import { MAX_SINGLE_MESSAGES, type Notification } from '../../messaging/core/model';
 import { isPropertyLate } from '../../messaging/core/next-action';
@@ -21,10 +21,11 @@ import { toDeliveryTasks } from '../../messaging/delivery/due';
 import type { NotificationStore } from '../../messaging/delivery/store';
 import type { Directory } from '../../site/people/directory';
 import type { SubjectKey } from '../../site/subjects/core/model';
+import { loadWebhooks } from '../webhooks/store';
 import { webhooksTask } from '../webhooks/tasks';
 import { toReplayWrite } from './replay-log';
 
-type Deps = Pick<Ports, 'clock' | 'queue' | 'log' | 'correlation'> & {
+type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'correlation'> & {
   notifications: Pick<NotificationStore, 'loadAll' | 'replace'>;
   loadSnapshot: Notifier['snapshot'];
   people: { directory: Pick<Directory, 'find'> };
@@ -58,14 +59,29 @@ const MAX_CONCURRENT = 8;
 /**
  * Hands failed rows back to delivery. If two replays race, only one can write a row. The sweep recovers a lost task.
  */
-export function createReplay({ clock, queue, log, correlation, notifications, loadSnapshot, people }: Deps): Replay {
+export function createReplay({
+  store,
+  clock,
+  queue,
+  log,
+  correlation,
+  notifications,
+  loadSnapshot,
+  people,
+}: Deps): Replay {
   async function check(keys: readonly string[]): Promise<readonly ReplayCheck[]> {
     const loadSnapshotOnce = lazilyFor(loadSnapshot);
+    const loadWebhooksOnce = lazily(() => loadWebhooks(store));
+    async function findDeletedWebhook({ kind, topic: webhookId }: Notification): Promise<ReplayObstacle | undefined> {
+      if (kind !== 'webhook') return undefined;
+      return (await loadWebhooksOnce()).some(({ id }) => id === webhookId) ? undefined : 'webhook-deleted';
+    }
+
     return inParallel(MAX_CONCURRENT, await notifications.loadAll([...new Set(keys)]), async (row) => {
       const mayBeResent = row.progress.status === 'dead' || isMissingInSlack(row);
       const snapshot = mayBeResent ? await loadSnapshotOnce(row.record) : undefined;
       const missingPost = missingPostOf(row, snapshot);
-      const obstacle = findReplayObstacle(row, snapshot);
+      const obstacle = findReplayObstacle(row, snapshot) ?? (await findDeletedWebhook(row));
       // If Slack itself didn't fail, Baton couldn't find the reader there, and a new post helps only if it now can.
       const canPostNow = missingPost !== undefined && (isAfterSlackFailure(row) || (await isFoundInSlack(row)));
       return {

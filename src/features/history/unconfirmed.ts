@@ -1,7 +1,7 @@
 import type { Ports } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
 import { isFailedChange } from '../../messaging/core/failures/failure';
-import type { Notification } from '../../messaging/core/model';
+import { isMissedEvent, type Notification } from '../../messaging/core/model';
 import type { Notifier } from '../../messaging/core/notifier';
 import { findReplayObstacle, markReplayed } from '../../messaging/core/replay';
 import type { NotificationStore } from '../../messaging/delivery/store';
@@ -28,10 +28,10 @@ const CHANGED = 'This message has changed in the meantime. Check its status.';
 const mayHaveArrived = (row: Notification): boolean => findReplayObstacle(row, undefined) === 'may-have-arrived';
 
 export const canDismiss = (row: Notification): boolean =>
-  (mayHaveArrived(row) || isFailedChange(row)) && !row.isDismissed;
+  (mayHaveArrived(row) || isFailedChange(row) || isMissedEvent(row)) && !row.isDismissed;
 
 /**
- * Lets an admin resolve a message that may have arrived, or dismiss a failed change. Baton never resends such a message
+ * Lets an admin resolve a message that may have arrived, or dismiss a failed change or event. Baton never resends such a message
  * automatically.
  */
 export function createUnconfirmedResolver({
@@ -63,12 +63,17 @@ export function createUnconfirmedResolver({
     return undefined;
   }
 
+  async function dismiss(row: Notification): Promise<string | undefined> {
+    if (row.isDismissed) return undefined;
+    if (!canDismiss(row)) return CHANGED;
+    const saved = await notifications.replace({ ...row, isDismissed: true });
+    return saved === undefined ? CHANGED : undefined;
+  }
+
   return async function resolve(key, choice, by) {
     const row = await notifications.load(key);
     if (row === undefined) return CHANGED;
     if (choice === 'send') return mayHaveArrived(row) ? resend(row, by) : repeatPost(row, by);
-    if (!mayHaveArrived(row) && !isFailedChange(row)) return CHANGED;
-    const saved = await notifications.replace({ ...row, isDismissed: true });
-    return saved === undefined ? CHANGED : undefined;
+    return dismiss(row);
   };
 }

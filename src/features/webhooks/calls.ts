@@ -11,13 +11,14 @@ import { call } from '../call';
 import type { EventGroup, WebhookDraft, WebhooksView, WebhookView } from './contract';
 import { receiverAfterAttempt } from './core/outcome';
 import { checkDraft, draftInput, webhookIdInput } from './draft';
+import { countMissedEvents } from './missed-events';
 import { loadWebhookOutbox } from './outbox';
 import { loadReceiver, type Receiver, saveReceiver } from './receivers';
 import { eraseSigningSecrets, loadSigningSecrets, replaceSecret } from './secrets';
 import { changeWebhook, loadWebhooks, type Webhook, type WebhookChange } from './store';
 import { webhooksTask } from './tasks';
 import { eraseUrl, loadFullUrl, loadWithFullUrls, storeUrl } from './urls';
-import { webhookReason } from './words';
+import { reasonText } from './words';
 
 /**
  * The calls with which admins manage webhooks. A webhook is stored in four parts: its settings (`store.ts`), its full
@@ -33,14 +34,13 @@ const EXISTS = 'This webhook was already added. If you didn’t get its secret, 
 const LACKS_PATH = 'The import brought only the host. Select Edit, save the full URL, then resume the webhook.';
 
 /**
- * `lacksPath` is true if the URL came from an import and has only a host. Such a webhook can't be resumed until it is
- * saved again.
+ * `lacksPath` is true if the URL came from an import and has only a host. Such a webhook can't be tested or resumed
+ * until it is saved again.
  */
 const saveInput = z.extend(draftInput, { lacksPath: z._default(z.boolean(), false) });
 const updateInput = z.partial(saveInput, { name: true, url: true, events: true });
 const createInput = z.extend(saveInput, { isPaused: z._default(z.boolean(), false) });
 const pauseInput = z.extend(webhookIdInput, { isPaused: z.boolean() });
-const reasonText = (reason: string): string => webhookReason(reason) ?? reason;
 
 export function createWebhookCalls(
   ports: Host,
@@ -54,9 +54,10 @@ export function createWebhookCalls(
   const eventTypes = groups.flatMap(({ events }) => Object.keys(events));
 
   async function buildView({ lacksPath: _, stoppedAt, ...webhook }: Webhook): Promise<WebhookView> {
-    const [{ sentAt, withheldAt = 0, failure: lastFailure }, { rows, isCut }] = await Promise.all([
+    const [{ sentAt, withheldAt = 0, failure: lastFailure }, { rows, isCut }, missed] = await Promise.all([
       loadReceiver(store, webhook.id),
       loadWebhookOutbox(store, webhook.id),
+      countMissedEvents(store, webhook.id),
     ]);
     const failure = failureToShow(lastFailure, stoppedAt);
     return {
@@ -65,6 +66,7 @@ export function createWebhookCalls(
       withheldAt: clock.now() - withheldAt < SHOW_WITHHELD_MS ? withheldAt : undefined,
       failure: failure && { since: failure.since, reason: reasonText(failure.reason) },
       waiting: { count: rows.length, isCut },
+      missed,
     };
   }
 
@@ -188,6 +190,7 @@ export function createWebhookCalls(
       input: webhookIdInput,
       run: ({ id }) =>
         withWebhook(id, async (webhook) => {
+          if (webhook.lacksPath) return refused(LACKS_PATH);
           const url = await loadFullUrl(ports, webhook);
           const { post } = await import('./post');
           const { testEventBody } = await import('./body');

@@ -6,6 +6,8 @@ export type WebhookView = WebhookDraft & {
   owner: string;
   /** The events that have not been delivered yet. `isCut` is true if there are more than `count`. */
   waiting: { count: number; isCut: boolean };
+  /** The events that failed for good, and that no admin has resent or dismissed. `reason` is that of the latest. */
+  missed?: { count: number; isCut: boolean; reason: string };
   sentAt?: number;
   /** When an event was last withheld because the owner can't open its subject. Shown for a week. */
   withheldAt?: number;

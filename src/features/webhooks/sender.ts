@@ -84,7 +84,9 @@ export function createSender(ports: Host, parts: Parts): WebhookSender {
     if (clock.now() < pausedUntil) return pausedUntil;
     const outbox = await loadWebhookOutbox(store, webhook.id);
     const overdue = outbox.rows.filter((row) => isOverdue(row, clock.now()));
-    await inParallel(MAX_CONCURRENT, overdue, (row) => notifications.replace(markFailed(row, 'webhook-gave-up')));
+    await inParallel(MAX_CONCURRENT, overdue, (row) =>
+      notifications.replace(markFailed(row, 'webhook-gave-up', clock.now())),
+    );
 
     // Events stay in the outbox while an admin has paused the webhook, or its owner is no longer an admin.
     const isHeld = webhook.isPaused || webhook.stoppedAt !== undefined;

@@ -14,6 +14,8 @@ const REASONS: Readonly<Record<string, string>> = {
   'webhook-deleted': 'The webhook was deleted before this was sent.',
 };
 
+export const reasonText = (code: string): string => webhookReason(code) ?? code;
+
 /** Returns undefined for a code that is not about webhooks. */
 export function webhookReason(code: string): string | undefined {
   const [, status] = /^webhook-(\d+)$/.exec(code) ?? [];

@@ -389,6 +389,10 @@ type RowKindDetails = {
 export const isInOutbox = ({ kind, progress }: Notification): boolean =>
   kind === 'webhook' && progress.status === 'pending';
 
+/** Whether the row is an event that its webhook never got, and that no admin has resent or dismissed. */
+export const isMissedEvent = ({ kind, progress, isDismissed }: Notification): boolean =>
+  kind === 'webhook' && progress.status === 'dead' && !isDismissed;
+
 const REPORTED_KINDS: readonly Kind[] = [
   'request',
   'reminder',

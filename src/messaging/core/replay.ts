@@ -15,7 +15,14 @@ import { hasWaitedInVain } from './waiting';
  */
 
 export type ReplayObstacle =
-  'not-failed' | 'not-a-message' | 'digest' | 'arrived' | 'may-have-arrived' | 'outdated' | 'action-ended';
+  | 'not-failed'
+  | 'not-a-message'
+  | 'digest'
+  | 'arrived'
+  | 'may-have-arrived'
+  | 'outdated'
+  | 'action-ended'
+  | 'webhook-deleted';
 
 /**
  * Kinds that are never replayed. A failed channel request already falls back to a separate row for each person, and a
@@ -73,6 +80,7 @@ export const markReplayed = (row: Notification, by: AccountId, at: Instant): Not
   attempts: 0,
   retryAt: at,
   mailRefused: undefined,
+  isDismissed: undefined,
   ...MAY_JOIN_LIST,
   replayed: { at, by },
 });

@@ -10,6 +10,7 @@ import { requestKey } from '../core/keys';
 import {
   awaitsReport,
   isInOutbox,
+  isMissedEvent,
   type ListRef,
   type Notification,
   ownTopicOf,
@@ -36,6 +37,8 @@ const DONE = 'done';
 const DIGESTS = 'digests';
 /** Each webhook has two lists in the inbox index, so that new events never wait behind events that keep failing. */
 export const OUTBOXES = { fresh: 'unsent', tried: 'retried' } as const;
+/** A third list has the events that a webhook missed, so that they can be counted without reading the others. */
+export const MISSED_EVENTS = 'missed';
 /** Reading a person's inbox stops after this many requests. */
 const MAX_INBOX_ROWS = 1_000;
 /** What the index by recipient holds for channel messages and for writes on the subject. */
@@ -250,6 +253,7 @@ function dueAtOf(row: Notification): number {
 
 function inboxPartitionOf(row: Notification): string {
   if (isInOutbox(row)) return row.attempts === 0 ? OUTBOXES.fresh : OUTBOXES.tried;
+  if (isMissedEvent(row)) return MISSED_EVENTS;
   if (row.kind === 'digest' || row.kind === 'list') return DIGESTS;
   return row.asks ? OPEN : DONE;
 }

@@ -282,6 +282,7 @@ describe('failure handling', () => {
 describe('alerting', () => {
   async function givenFault(cause: (sandbox: Story['sandbox']) => void): Promise<Story> {
     const story = await givenWebhook();
+    story.sandbox.jira.setAdmin(PEOPLE.cleo.accountId, true);
     accepted(await story.admin('slack/save-contacts', { accounts: [PEOPLE.cleo.accountId] }));
     await story.start('Go');
     cause(story.sandbox);
@@ -305,8 +306,38 @@ describe('alerting', () => {
     expect(alerts(story)).toEqual([expect.stringContaining('was deactivated')]);
   });
 
-  it('sends no alert after a single refusal', async () => {
-    expect(alerts(await givenFault(({ receiver }) => receiver.answer(422)))).toEqual([]);
+  async function givenRefusedThenAccepted(): Promise<Story> {
+    const story = await givenFault(({ receiver }) => receiver.answer(422));
+    story.sandbox.receiver.answer(200);
+    await story.decide('ben', 'approve');
+    await story.settle(1);
+    return story;
+  }
+
+  it('counts refused events until each is resent or dismissed, although later ones arrive', async () => {
+    const story = await givenRefusedThenAccepted();
+    const reason = 'The receiver answered with status 422.';
+    expect(await view(story)).toMatchObject({ missed: { count: 2, isCut: false, reason } });
+    expect(alerts(story)).toEqual([expect.stringMatching(/“Deploys” didn’t get 2 events.*status 422/)]);
+
+    const [first, second] = (await history(story)).filter(({ status }) => status === 'dead');
+    expect(accepted(await story.admin('notifications/get', { key: first?.key })).canDismiss).toBe(true);
+    accepted(await story.admin('notifications/resolve', { key: first?.key, choice: 'dismiss' }));
+    await story.settle(1);
+    expect((await view(story))?.missed?.count).toBe(1);
+
+    accepted(await story.admin('notifications/replay', { keys: [second?.key] }));
+    await story.hours(25);
+    expect((await view(story))?.missed).toBeUndefined();
+    expect(alerts(story)).toHaveLength(1);
+  });
+
+  it('reminds the contacts of refused events only once, and keeps counting them', async () => {
+    const story = await givenRefusedThenAccepted();
+    await story.hours(4 * 24);
+
+    expect(alerts(story)).toHaveLength(2);
+    expect((await view(story))?.missed?.count).toBe(2);
   });
 });
 
@@ -316,24 +347,50 @@ describe('webhook management', () => {
     await story.admin('webhooks/pause', { id, isPaused: true });
     await start(story);
     expect([types(story), (await view(story))?.waiting.count]).toEqual([[], 2]);
+    expect((await history(story))[0]?.reason).toContain('paused');
 
     await story.admin('webhooks/pause', { id, isPaused: false });
     await story.sandbox.drain();
     expect(types(story)).toEqual(STARTED);
   });
 
-  it('drops the secret and the events of a deleted webhook, including resent ones', async () => {
+  it('drops the secret of a deleted webhook, and doesn’t offer to resend its events', async () => {
     const story = await givenWebhook();
     story.sandbox.receiver.answer(422);
     await start(story);
     await story.admin('webhooks/delete', { id });
     await story.settle(1);
-    await resend(story);
 
-    expect(await history(story)).toMatchObject([{ status: 'suppressed' }, { status: 'suppressed' }]);
+    const { rows } = accepted(await story.admin('notifications/preview-replay', { type: 'webhook' }));
+    expect(rows.map(({ obstacle }) => obstacle)).toEqual(STARTED.map(() => 'The webhook was deleted.'));
+    const keys = rows.map(({ key }) => key);
+    expect(accepted(await story.admin('notifications/replay', { keys }))).toEqual({ queued: 0 });
     await addWebhook(story);
     await story.admin('webhooks/test', { id });
     expect(isLastSignedWith(story, story.secret)).toBe(false);
+  });
+
+  it('drops the waiting events of a deleted webhook', async () => {
+    const story = await givenWebhook();
+    story.sandbox.receiver.answer(503);
+    await start(story);
+    await story.admin('webhooks/delete', { id });
+    await story.settle(1);
+
+    expect(await history(story)).toMatchObject([{ status: 'suppressed' }, { status: 'suppressed' }]);
+  });
+
+  it('sends no test event to an imported webhook until its full URL is saved', async () => {
+    const story = await openStory();
+    const origin = new URL(DRAFT.url).origin;
+    story.sandbox.egress.allow(id, origin);
+    accepted(await story.admin('webhooks/create', { ...DRAFT, url: origin, lacksPath: true, isPaused: true }));
+
+    expect(await story.admin('webhooks/test', { id })).toMatchObject({ error: expect.stringContaining('full URL') });
+    expect(story.sandbox.receiver.all()).toEqual([]);
+
+    accepted(await story.admin('webhooks/update', DRAFT));
+    accepted(await story.admin('webhooks/test', { id }));
   });
 
   it('keeps signing with the old secret for one day after it is replaced', async () => {

@@ -67,8 +67,10 @@ export function afterAccessProblem(attempt: WebhookAttempt, problem: AccessProbl
   }
 }
 
-export const markFailed = (row: Notification, reason: Reason): Notification => ({
+/** A failed event isn't retried, so its `retryAt` says when it failed. */
+export const markFailed = (row: Notification, reason: Reason, at: Instant): Notification => ({
   ...row,
+  retryAt: at,
   waitsFor: undefined,
   progress: { status: 'dead', reason },
 });
@@ -76,7 +78,7 @@ export const markFailed = (row: Notification, reason: Reason): Notification => (
 function recordFailedAttempt(row: Notification, { reason, isFinal }: WebhookFailure, at: Instant): Notification {
   const tried = { ...row, attempts: row.attempts + 1 };
   return isFinal
-    ? markFailed(tried, reason)
+    ? markFailed(tried, reason, at)
     : { ...tried, waitsFor: reason, retryAt: retryAt(waitingSince(row), at, {}) };
 }
 

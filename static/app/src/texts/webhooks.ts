@@ -1,9 +1,18 @@
 import { formatNumber } from '../ui/locale';
 import { plural } from './plural';
 
+type Count = { count: number; isCut: boolean };
+
+const someEvents = ({ count, isCut }: Count): string =>
+  `${isCut ? 'at least ' : ''}${plural(count, '# event', '# events')}`;
+
 export const webhooksTexts = {
   tabs: { label: 'API and webhooks', api: 'Web API', webhooks: 'Webhooks' },
-  health: { title: (name: string) => `The webhook ${name} is failing`, open: 'Open webhooks' },
+  health: {
+    title: (name: string) => `The webhook ${name} is failing`,
+    missed: (name: string, missed: Count) => `The webhook ${name} didn’t get ${someEvents(missed)}`,
+    open: 'Open webhooks',
+  },
   what: 'webhooks',
   intro: 'Baton posts signed events to your systems, and keeps trying for three days if one is down.',
   add: 'Add webhook',
@@ -40,6 +49,7 @@ export const webhooksTexts = {
     blocked: 'Host not allowed',
     paused: 'Paused',
     failing: 'Failing',
+    missed: 'Missed events',
     working: 'Working',
     unused: 'Nothing sent yet',
   },
@@ -49,10 +59,13 @@ export const webhooksTexts = {
   withheld: (time: string) =>
     `Baton held back events about work items or pages that the webhook’s admin couldn’t open, most recently on ${time}.`,
   showWithheld: 'Show these events',
+  missed: (missed: Count) => `This webhook didn’t get ${someEvents(missed)}.`,
+  resendOrDismiss: 'Resend or dismiss each event in History.',
+  showMissed: 'Show failed events',
   failure: (time: string, reason: string) => `Failing since ${time}. ${reason}`,
   blocked: 'Events fail until you allow the host. Then resend them from History.',
   paused: 'Events wait for up to three days. After that, you can resend them from History.',
-  waiting: ({ count, isCut }: { count: number; isCut: boolean }) =>
+  waiting: ({ count, isCut }: Count) =>
     isCut ? `At least ${formatNumber(count)} events waiting` : plural(count, '# event waiting', '# events waiting'),
 
   allow: 'Allow and test',

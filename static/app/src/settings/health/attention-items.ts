@@ -95,6 +95,7 @@ const itemsByImpact = (
   ...closedSpaces.map(closedSpacesItem),
   ...(mail === undefined ? [] : mailItems(mail, now)),
   ...webhooks.flatMap(webhookItems),
+  ...webhooks.flatMap(missedEventItems),
   ...names.flatMap(lostApprovalItems),
   ...names.filter(({ id }) => !isStoppedBy(people, id)).flatMap(definitionProblemItems),
   ...names.filter(({ unmatched }) => unmatched.length > 0).map(unmatchedNamesItem),
@@ -286,6 +287,23 @@ function webhookItems({ id, name, isPaused, failure }: WebhookView): AttentionIt
       since: failure.since,
       text: failure.reason,
       link: { route: 'automation/webhooks', label: open },
+    },
+  ];
+}
+
+function missedEventItems({ id, name, missed }: WebhookView): AttentionItem[] {
+  if (missed === undefined) return [];
+  return [
+    {
+      tone: 'warning',
+      id: `missed events ${id}`,
+      title: webhooksTexts.health.missed(name, missed),
+      text: missed.reason,
+      remedy: webhooksTexts.resendOrDismiss,
+      link: {
+        route: to.history('messages', { type: 'webhook', status: 'dead' }).route,
+        label: webhooksTexts.showMissed,
+      },
     },
   ];
 }

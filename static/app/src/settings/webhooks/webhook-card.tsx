@@ -23,13 +23,15 @@ const APPEARANCES = {
   blocked: 'removed',
   paused: 'moved',
   failing: 'removed',
+  missed: 'removed',
   working: 'success',
   unused: 'default',
 } as const;
 
-function stateOf({ isPaused, failure, sentAt }: WebhookView): State {
+function stateOf({ isPaused, failure, missed, sentAt }: WebhookView): State {
   if (isPaused) return 'paused';
   if (failure !== undefined) return 'failing';
+  if (missed !== undefined) return 'missed';
   return sentAt === undefined ? 'unused' : 'working';
 }
 
@@ -101,7 +103,7 @@ export function WebhookCard({ webhook, groups, secret, showSecret, deleted }: Pr
 }
 
 function Facts({
-  webhook: { url, events, owner, sentAt, withheldAt, failure, waiting },
+  webhook: { url, events, owner, sentAt, withheldAt, failure, missed, waiting },
   state,
 }: {
   webhook: WebhookView;
@@ -127,6 +129,18 @@ function Facts({
         )}
       </ul>
       {note === undefined ? null : <p>{note}</p>}
+      {missed === undefined ? null : (
+        <p>
+          {texts.missed(missed)} {note === undefined && missed.reason} {texts.resendOrDismiss}{' '}
+          <button
+            type="button"
+            className="link"
+            onClick={() => goTo(to.history('messages', { type: 'webhook', status: 'dead' }).route)}
+          >
+            {texts.showMissed}
+          </button>
+        </p>
+      )}
       {withheldAt === undefined ? null : (
         <p>
           {texts.withheld(formatInstant(withheldAt))}{' '}
