@@ -58,6 +58,7 @@ type LeaseDocumentName =
   | 'share'
   | 'channel-pace'
   | 'delivery-figures'
+  | 'history-counts'
   | 'failure-summary'
   | 'license-alert'
   | 'known-admins'

@@ -60,6 +60,7 @@ const RECOVERIES: Record<string, Recovery | readonly Recovery[]> = {
   retention: { job: 'retention' },
   'personal-data': { job: 'personal-data' },
   'count-messages': { job: 'delivery-figures' },
+  'count-history': { job: 'history-counts' },
   'check-values': { job: 'check-values' },
   'site-check': { job: 'site-check' },
   'validate-blocks': { job: 'site-check' },

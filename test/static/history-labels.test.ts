@@ -4,7 +4,13 @@ import { noticeTypeOf as approvalNotice } from '../../src/approvals/notify/notic
 import { noticeTypeOf as workNotice } from '../../src/assignments/notify/notices';
 import { scheduleNoticeTypeOf as onCallNotice } from '../../src/assignments/on-call/notify/notices';
 import { CLOSING_EMAIL } from '../../src/messaging/core/model';
-import { firstRouteOf, recipientLabel, resultLineOf, shortTypeOf } from '../../static/app/src/settings/history/labels';
+import {
+  csvResultOf,
+  firstRouteOf,
+  recipientLabel,
+  resultLineOf,
+  shortTypeOf,
+} from '../../static/app/src/settings/history/labels';
 
 const ROW: NotificationView = {
   key: 'row-1',
@@ -56,4 +62,13 @@ it.each<[string, Partial<NotificationView>]>([
   ['', { status: 'suppressed' }],
 ])('names the route "%s" below a recipient', (route, row) => {
   expect(firstRouteOf({ ...ROW, ...row })).toBe(route);
+});
+
+it.each<[string, Partial<NotificationRow>]>([
+  ['Asked in #team', { kind: 'request', status: 'suppressed', surface: 'slack-channel', askedIn: 'team' }],
+  ['Not sent', { status: 'suppressed' }],
+  ['Email instead', { status: 'fallen-back' }],
+  ['Mentioned instead', { status: 'fallen-back', isMention: true }],
+])('gives a message in the CSV file the result "%s"', (result, row) => {
+  expect(csvResultOf({ ...ROW, ...row })).toBe(result);
 });

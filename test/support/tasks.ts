@@ -4,6 +4,7 @@ import { fillRequestTask, submitRequestTask } from '../../src/approvals/slack/re
 import * as ofApprovals from '../../src/approvals/store/tasks';
 import * as ofAssignments from '../../src/assignments/store/tasks';
 import { checkValuesTask, figuresTask } from '../../src/features/health/tasks';
+import * as ofHistory from '../../src/features/history/tasks';
 import * as ofPrivacy from '../../src/features/privacy/tasks';
 import { replacementTask } from '../../src/features/replacement/tasks';
 import * as ofRetention from '../../src/features/retention/tasks';
@@ -17,7 +18,17 @@ import * as ofPeople from '../../src/site/people/tasks';
 import { spaceArchiveTask } from '../../src/site/subjects/archived-spaces';
 import { subjectTask } from '../../src/site/subjects/events/product-event';
 
-const FILES = [ofApprovals, ofAssignments, ofPrivacy, ofRetention, ofSiteCheck, ofWebhooks, ofDigests, ofPeople];
+const FILES = [
+  ofApprovals,
+  ofAssignments,
+  ofHistory,
+  ofPrivacy,
+  ofRetention,
+  ofSiteCheck,
+  ofWebhooks,
+  ofDigests,
+  ofPeople,
+];
 
 /** All task definitions. */
 export const TASKS = [

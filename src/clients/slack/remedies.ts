@@ -56,6 +56,11 @@ const REMEDIES: Readonly<Record<string, string>> = {
   messages_tab_disabled: `${MANIFEST}, which turns on the Messages tab of its App Home.`,
   not_enabled: `${MANIFEST}, which turns on the Home tab of its App Home.`,
 
+  cannot_dm_bot: RELINK,
+  user_disabled: RELINK,
+  user_not_found: RELINK,
+  user_not_visible: RELINK,
+  invalid_user_combination: RELINK,
   'direct:channel_not_found': RELINK,
   'direct:not_in_channel': RELINK,
   'direct:is_archived': RELINK,

@@ -7,12 +7,20 @@ import type { EngineHistory } from '../../messaging/delivery/describe';
 import { type NotificationStore, notificationKey } from '../../messaging/delivery/store';
 import { HIDDEN_SUBJECT, type ViewerNames } from '../../site/subjects/access/viewer-names';
 import { type SubjectKey, subjectRef } from '../../site/subjects/core/model';
-import { adviceFor, LINK_ADVICE, pastReasonOf } from './advice';
-import type { NotificationDetail, NotificationRow, ReplayableRow, SlackTargetView, TranscriptView } from './contract';
+import { adviceFor, LINK_ADVICE, lostEmailAdviceFor, pastReasonOf } from './advice';
+import type {
+  NotificationDetail,
+  NotificationRow,
+  NotificationView,
+  ReplayableRow,
+  SlackTargetView,
+  TranscriptView,
+} from './contract';
 import type { HistoryFilter } from './filter';
 import { canSendToSlack, type Replay, type ReplayCheck } from './replay';
 import { canDismiss } from './unconfirmed';
 import { isNotifiedInChannel, type ReasonTexts, toNotificationView, withExplanation } from './view';
+import { waitingCauseOf } from './waiting-cause';
 
 export type AdminViewDeps = {
   fetchSlackTarget: (message: SlackMessage) => Promise<SlackTargetView>;
@@ -32,6 +40,7 @@ const RESEND_OBSTACLES: Record<ReplayObstacle, string | undefined> = {
   'may-have-arrived': 'The message may have arrived, so Baton won’t resend it.',
   outdated: 'The message is no longer needed.',
   'action-ended': 'The outcome no longer calls for this action.',
+  'webhook-deleted': 'The webhook was deleted.',
 };
 
 /** Builds History's rows and details. They name or quote a subject only if the calling admin can open it. */
@@ -50,7 +59,7 @@ export function createAdminViews(deps: AdminViewDeps) {
     return rows.map((row) => {
       const details = detailsByKey.get(row.key);
       const view = {
-        ...toNotificationView(row, words, details),
+        ...withWaitingCause(row, toNotificationView(row, words, details)),
         // A row that records why a person wasn't asked is listed as their request.
         kind: row.topic === NOT_ASKED ? 'request' : row.kind,
         product: engine.productOf(row),
@@ -118,6 +127,8 @@ export function createAdminViews(deps: AdminViewDeps) {
       canResend: obstacle === undefined,
       canDismiss: canDismiss(row),
       advice,
+      // Only the rows of other records than approvals have a label.
+      lostEmailAdvice: lostEmailAdviceFor(row, { isApproval: view.label === undefined }),
       needsLink: advice === LINK_ADVICE,
       firstReason:
         progress.status === 'dead' && progress.fallback
@@ -162,6 +173,11 @@ async function loadAskingChannels(
   const channelByPost = new Map(posts.map(({ key, slack }) => [key, slack?.channel?.name]));
   return new Map(asked.map((row) => [row.key, channelByPost.get(postKeyOf(row))]));
 }
+
+const withWaitingCause = (row: Notification, view: NotificationView): NotificationView => ({
+  ...view,
+  reason: view.reason ?? waitingCauseOf(row),
+});
 
 const hasServiceMessage = ({ explanation, slackExplanation }: Notification): boolean =>
   (explanation ?? slackExplanation) !== undefined;

@@ -3,7 +3,7 @@ import { asSentTo } from '../../clients/slack/remedies';
 import type { DeliveryRoute } from '../../messaging/core/mechanism';
 import type { Notification, Reason } from '../../messaging/core/model';
 import { isShownInSlack } from '../../messaging/core/model';
-import { NOT_SEEN } from '../../messaging/core/next-action';
+import { NOT_SEEN, startsWithEmail } from '../../messaging/core/next-action';
 import { isAfterSlackFailure, type MissingPost } from '../../messaging/core/replay';
 
 export const LINK_ADVICE = 'Link this person to their Slack user under People.';
@@ -69,4 +69,18 @@ export function adviceFor(row: Notification, missingPost?: MissingPost): string 
   if (progress.status === 'fallen-back' && mayBeInSlack) return undefined;
   const reason = asSentTo(row.recipient, progress.reason);
   return ADVICE[reason] ?? (reason.startsWith('excluded-') ? EXCLUSION_ADVICE : undefined);
+}
+
+const CHECK_SPAM = 'If the email never came, have them check their spam folder.';
+const REMIND = 'To email the request again, select Remind in the approval.';
+const FIND_BOUNCE =
+  'Baton doesn’t see a bounce. Look for one in your email service’s log or, if Jira sent the email, ask Atlassian Support.';
+
+/** An email counts as sent once a service has accepted it, so it can still be lost. Only an approval has Remind. */
+export function lostEmailAdviceFor(row: Notification, { isApproval }: { isApproval: boolean }): string | undefined {
+  const { progress, recipient, sent, asks } = row;
+  const isSent = progress.status === 'sent' || progress.status === 'updated';
+  const wasEmailed = progress.status === 'fallen-back' || (isSent && startsWithEmail(row));
+  if (!wasEmailed || recipient === undefined || row.kind === 'list' || sent?.isMention) return undefined;
+  return (asks && isApproval ? [CHECK_SPAM, REMIND, FIND_BOUNCE] : [CHECK_SPAM, FIND_BOUNCE]).join(' ');
 }

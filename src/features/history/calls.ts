@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, refused } from '../../base/shared/answer';
-import type { AccountId } from '../../base/shared/brand';
+import type { AccountId, Instant } from '../../base/shared/brand';
 import { arrivalStatusOf, type Notification, STATUSES, type Status } from '../../messaging/core/model';
 import { isAfterSlackFailure, isMissingInSlack } from '../../messaging/core/replay';
 import type { NotificationDetails, RetryOutcome } from '../../messaging/delivery/describe';
@@ -10,7 +10,7 @@ import { HIDDEN_SUBJECT, NO_SUBJECT, type ViewerNames } from '../../site/subject
 import { subjectRef } from '../../site/subjects/core/model';
 import { call } from '../call';
 import { type AdminViewDeps, createAdminViews } from './admin-views';
-import type { MessagesPage, NotificationDetail, NotificationRow, NotificationView } from './contract';
+import type { MessageCounts, MessagesPage, NotificationDetail, NotificationRow, NotificationView } from './contract';
 import type { LaterRequests, LaterSearch } from './engine';
 import { filterInput } from './filter';
 import { buildLaterView } from './later';
@@ -26,6 +26,7 @@ type Deps = HistorySearchDeps &
     resolve: UnconfirmedResolver;
     /** Returns undefined unless the key names an action. */
     retryAction: (key: string, by: AccountId) => Promise<RetryOutcome | undefined>;
+    countMessages: (from: Instant) => Promise<MessageCounts>;
     listLaterRequests: (search: LaterSearch) => Promise<readonly LaterRequests[]>;
   };
 
@@ -49,7 +50,7 @@ const NO_NAMES: Pick<ViewerNames, 'fetchVisible'> = { fetchVisible: async () => 
  */
 export function createHistoryCalls(deps: Deps) {
   const { replay, engine, names, words } = deps;
-  const { resolveScope, findRows, searchPage, canResendAny, countMessages } = createHistorySearch(deps);
+  const { resolveScope, findRows, searchPage, canResendAny } = createHistorySearch(deps);
   const { buildVisibleRows, buildReplayPreview, buildSlackPreview, loadDetail } = createAdminViews(deps);
 
   /** Reads on while a page is short because it held messages of which only an update has failed. */
@@ -111,7 +112,7 @@ export function createHistoryCalls(deps: Deps) {
           canResendAny(filter, scope),
           deps.listLaterRequests({ subject, person: filter.person }),
           unsentRow && loadDetail(unsentRow.key),
-          filter.countsFrom === undefined ? undefined : countMessages(filter.countsFrom),
+          filter.countsFrom === undefined ? undefined : deps.countMessages(filter.countsFrom),
         ]);
         return answered({
           ...page,

@@ -146,6 +146,8 @@ export type NotificationDetail = ReplayableRow & {
   /** The advice is to link the recipient to Slack. */
   needsLink?: boolean;
   advice?: string;
+  /** For an email that was sent: what to do if its reader says that it never came. */
+  lostEmailAdvice?: string;
   /** The reason why Slack wasn't used, if the fallback email also failed. */
   firstReason?: string;
   /** Where in Slack the message went, or was to go. */

@@ -6,4 +6,15 @@ export const history = (engines: readonly EngineWithTrail[]) =>
   ({
     callPrefixes: ['notifications/'],
     calls: async (services) => [await (await import('./services')).openHistoryCalls(services, engines)] as const,
+    async tasks(services) {
+      const { countHistoryTask } = await import('./tasks');
+      return [countHistoryTask.handledBy(async (task) => (await import('./counts/recount')).recount(services, task))];
+    },
+    jobs: [
+      {
+        name: 'history-counts',
+        when: 'hourly',
+        run: async (services) => (await import('./counts/recount')).recount(services),
+      },
+    ],
   }) satisfies Module;

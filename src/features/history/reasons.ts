@@ -1,12 +1,15 @@
 import { APP_NAME } from '../../base/app-names';
 import { entryOf } from '../../base/shared/parse';
 import { CONTENT, RECONNECT, RELINK, remedyFor } from '../../clients/slack/remedies';
+import { isSlackCode } from '../../messaging/core/explanation';
 import { createReasonText } from '../../messaging/delivery/failures/words';
 import { webhookReason } from '../webhooks/words';
 import type { ReasonTexts } from './view';
 
 /** Explains the reason code of any notification. */
-export const REASONS: ReasonTexts = { reason: createReasonText((code) => webhookReason(code) ?? remedyFor(code)) };
+export const REASONS: ReasonTexts = {
+  reason: createReasonText((code) => webhookReason(code) ?? remedyFor(code) ?? unknownSlackRefusal(code)),
+};
 
 const NOT_CONNECTED = 'Slack wasn’t connected at the time.';
 const ARCHIVED = 'The channel was archived at the time.';
@@ -38,4 +41,10 @@ function pastSlackRefusal(code: string): string | undefined {
   // These remedies begin with their cause.
   if (remedy === undefined || remedy === CONTENT || remedy === RELINK) return remedy;
   return `Slack refused the message at the time. If it still does: ${remedy}`;
+}
+
+/** Slack adds codes without notice. The code stays in the text, because Slack's support needs it. */
+function unknownSlackRefusal(code: string): string | undefined {
+  if (!isSlackCode(code)) return undefined;
+  return `Slack refused the message for a reason that Baton doesn’t know (${code}). If it happens again, ask a Slack admin.`;
 }

@@ -5,7 +5,7 @@ import type { EngineHistory } from '../../messaging/delivery/describe';
 import type { NotificationSearch, SearchResult } from '../../messaging/delivery/history/search';
 import { NO_SUBJECT, type ViewerNames } from '../../site/subjects/access/viewer-names';
 import type { SubjectKey } from '../../site/subjects/core/model';
-import type { MessageCounts, NotificationPage, RowCount } from './contract';
+import type { NotificationPage } from './contract';
 import { type HistoryFilter, statusesOf, toRowFilter } from './filter';
 import type { Replay } from './replay';
 
@@ -92,27 +92,12 @@ export function createHistorySearch(deps: HistorySearchDeps) {
     return (await replay.check(rows.map((row) => row.key))).some(({ obstacle }) => obstacle === undefined);
   }
 
-  /** Runs the search that a count links to, so the two can't differ. Health's stored figures miss later changes. */
-  async function countRows(filter: HistoryFilter): Promise<RowCount> {
-    const { rows, cursor } = await findRows({ ...filter, maxPages: 1 }, { notes: [] });
-    return { value: rows.length, isCut: cursor !== undefined };
-  }
-
-  async function countMessages(from: number): Promise<MessageCounts> {
-    const [delivered, fallenBack, dead] = await Promise.all([
-      countRows({ from, result: 'delivered' }),
-      countRows({ from, status: 'fallen-back' }),
-      countRows({ from, status: 'dead' }),
-    ]);
-    return { delivered, fallenBack, dead };
-  }
-
   async function loadDigestNotes({ type, person }: HistoryFilter): Promise<readonly string[] | undefined> {
     if (type !== 'digest' || person === undefined || isExternal(person)) return undefined;
     return [await deps.loadDigestNote(person)];
   }
 
-  return { resolveScope, findRows, searchPage, canResendAny, countMessages };
+  return { resolveScope, findRows, searchPage, canResendAny };
 }
 
 /**

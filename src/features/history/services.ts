@@ -11,6 +11,7 @@ import { createViewerNames } from '../../site/subjects/access/viewer-names';
 import type { Services } from '../module';
 import { createHistoryCalls } from './calls';
 import type { SlackTargetView } from './contract';
+import { countMessages } from './counts/count-messages';
 import type { EngineWithTrail } from './engine';
 import { PAST_REASONS } from './reasons';
 import { createReplay } from './replay';
@@ -53,6 +54,7 @@ export async function openHistoryCalls(services: Services, engines: readonly Eng
   return createHistoryCalls({
     notifications: services.notifications,
     search: (search) => searchRows(services, search),
+    countMessages: (from) => countMessages(services, from),
     replay,
     resolve: createUnconfirmedResolver({ ...services, loadSnapshot, replay }),
     async retryAction(key, by) {

@@ -31,6 +31,7 @@ function given(
     names: { fetchVisible: async () => new Map(), find: unused, canSeeAll: unused },
     replay: { check: unused, send: unused, sendToSlack: unused },
     retryAction: unused,
+    countMessages: unused,
     listLaterRequests: unused,
     fetchSlackTarget: unused,
     search: unused,

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
-import { adviceFor } from '../../../src/features/history/advice';
+import { adviceFor, lostEmailAdviceFor } from '../../../src/features/history/advice';
 import { PAST_REASONS, REASONS } from '../../../src/features/history/reasons';
+import { waitingCauseOf } from '../../../src/features/history/waiting-cause';
+import { KINDS, type Notification } from '../../../src/messaging/core/model';
 import { BEN, notification } from '../../support/builders';
 
 it.each([
@@ -39,4 +41,33 @@ it('advises an invitation if Slack can’t find a channel, but not for a direct 
     /^If the channel still exists, invite .+ there with \/invite/,
   );
   expect(adviceFor({ ...row, recipient: BEN })).toBeUndefined();
+});
+
+it.each(['cannot_dm_bot', 'user_disabled', 'user_not_found', 'user_not_visible', 'invalid_user_combination'])(
+  'puts Slack’s refusal %s into words',
+  (code) => {
+    expect(PAST_REASONS.reason(code)).toMatch(/^Slack has no direct message with this person/);
+  },
+);
+
+it('says who refused, and what to do, for a code of Slack that Baton doesn’t know', () => {
+  expect(PAST_REASONS.reason('brand_new_code')).toMatch(/^Slack refused the message.+\(brand_new_code\).+Slack admin/);
+});
+
+const EMAILED: Partial<Notification> = { progress: { status: 'fallen-back', reason: 'no-slack-user' } };
+
+it.each<[Partial<Notification>, RegExp]>([
+  [{ ...EMAILED, asks: true }, /spam.+Remind.+bounce/],
+  [{ progress: { status: 'sent' }, route: 'email', asks: true }, /spam.+Remind.+bounce/],
+  [{ ...EMAILED, asks: false }, /^(?!.*Remind).+bounce/],
+  [{ progress: { status: 'sent' } }, /^$/],
+  [{ progress: { status: 'dead', reason: 'no-email' }, route: 'email' }, /^$/],
+])('advises on an email that never came, for %j', (row, advice) => {
+  expect(lostEmailAdviceFor(notification({ recipient: BEN, ...row }), { isApproval: true }) ?? '').toMatch(advice);
+});
+
+it.each(KINDS)('names a cause for a waiting %s', (kind) => {
+  for (const attempts of [0, 1])
+    expect(waitingCauseOf(notification({ kind, attempts, progress: { status: 'pending' } }))).toBeDefined();
+  expect(waitingCauseOf(notification({ kind, progress: { status: 'sent' } }))).toBeUndefined();
 });

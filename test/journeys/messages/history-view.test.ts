@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
-import { DAY_MS } from '../../../src/base/shared/durations';
+import { DAY_MS, MINUTE_MS } from '../../../src/base/shared/durations';
+import { NEVER } from '../../../src/base/time/instant';
 import { KINDS, STATUSES } from '../../../src/messaging/core/model';
 import { parseRow } from '../../../src/messaging/delivery/row-schema';
 import { toWrite } from '../../../src/messaging/delivery/store';
@@ -134,7 +135,10 @@ describe('the counts', () => {
   }
 
   async function storeCopies(changes: readonly object[]): Promise<void> {
-    const [first] = story.stored('notification').filter(({ value }) => value.recipient === cleo.accountId);
+    const [first] = story
+      .stored('notification')
+      .filter(({ value }) => value.recipient === cleo.accountId)
+      .toSorted((one, other) => one.key.length - other.key.length);
     if (first === undefined) throw new Error('nothing was sent to copy');
     const row = parseRow(first.key, first.value);
     const writes = changes.map((change, n) => toWrite({ ...row, slack: undefined, key: `${row.key}${n}`, ...change }));
@@ -179,14 +183,54 @@ describe('the counts', () => {
     expect(await checkedCounts()).toEqual([0, 0, 0]);
   });
 
-  it('are lower bounds if there are too many rows to read', async () => {
-    await story.start('Buying');
-    await storeCopies(Array.from({ length: 120 }, () => ({ progress: { status: 'dead', reason: 'no-email' } })));
+  /** Three rows share each instant, and every eighth has been updated. */
+  const manyRows = (count: number, progress?: object): readonly object[] =>
+    Array.from({ length: count }, (_, n) => ({
+      createdAt: story.sandbox.clock.now() - 5 * MINUTE_MS - Math.floor(n / 3) * MINUTE_MS,
+      progress: progress ?? { status: n % 8 === 0 ? 'updated' : 'sent' },
+      retryAt: NEVER,
+    }));
 
-    expect((await ask({ countsFrom: from })).counts).toMatchObject({
-      fallenBack: { isCut: false },
-      dead: { value: 100, isCut: true },
-    });
+  async function recount(): Promise<void> {
+    await story.sandbox.runSchedule('hourly');
+    await story.settle(20);
+  }
+
+  it.each([128, 1_000])('are exact with %i messages, before and after the hourly count', async (count) => {
+    await story.start('Buying');
+    await story.settle(1);
+    const [delivered = 0] = await checkedCounts();
+    await storeCopies(manyRows(count - delivered));
+    const counts = async () => (await ask({ countsFrom: from })).counts;
+
+    expect(await counts()).toMatchObject({ delivered: { value: count, isCut: false } });
+    await recount();
+    expect(await counts()).toMatchObject({ delivered: { value: count, isCut: false } });
+  });
+
+  it('follow a waiting message that is delivered after the hourly count', async () => {
+    await story.start('Buying');
+    const waiting = { createdAt: from + DAY_MS, progress: { status: 'pending' }, retryAt: NEVER };
+    await storeCopies([waiting, ...manyRows(300)]);
+    await recount();
+    const [delivered = 0] = await checkedCounts();
+
+    await storeCopies([{ ...waiting, progress: { status: 'sent' } }]);
+    await story.settle(1);
+
+    expect((await checkedCounts())[0]).toBe(delivered + 1);
+  });
+
+  it('are lower bounds of at least 1,000 if there are more rows', async () => {
+    await story.start('Buying');
+    await storeCopies(manyRows(1_500, { status: 'fallen-back', reason: 'no-email' }));
+
+    for (const next of [recount, async () => {}]) {
+      const { counts } = await ask({ countsFrom: from });
+      expect(counts).toMatchObject({ delivered: { isCut: false }, fallenBack: { isCut: true } });
+      expect(counts?.fallenBack.value).toBeGreaterThanOrEqual(1_000);
+      await next();
+    }
   });
 });
 

@@ -168,6 +168,7 @@ export const APPROVAL_TASK_TRIALS: readonly Trial[] = [
       'job approval-backfill',
       'job lost-tasks',
       'job delivery-figures',
+      'job history-counts',
       'job outage-alerts',
       'job repair-messages',
       'job replacements',

@@ -17,6 +17,7 @@ export const SMALL_BACKGROUND_WORK: readonly string[] = [
   ...['subject-deleted', 'project-deleted', 'read-subject', 'submit-request', 'relinked', 'space-archive'],
   ...['approval-backfill', 'count-messages', 'metrics', 'retention', 'site-check', 'validate-blocks', 'webhooks'],
   'sync-subject',
+  'count-history',
   'GET /v1/assignments/{id}',
   ...['accept', 'decline', 'reassign', 'release'].map((action) => `POST /v1/assignments/{id}/${action}`),
 ];

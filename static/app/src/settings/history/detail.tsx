@@ -78,6 +78,7 @@ function Content({ row, people }: RowProps & Pick<Props, 'people'>): ReactElemen
         </p>
       )}
       {advice && <p>{advice}</p>}
+      {row.lostEmailAdvice && <p>{row.lostEmailAdvice}</p>}
       <Fixes row={row} name={name} />
       <div>
         <Trace row={row} />
@@ -153,7 +154,7 @@ function TryAgain({ rowKey: key }: Pick<Props, 'rowKey'>): ReactElement {
 
 function Dismiss({ row: { key } }: RowProps): ReactElement {
   const resolve = useChange('notifications/resolve', {
-    outdates: ['notifications/view', 'notifications/get', 'notifications/list', 'health/services'],
+    outdates: ['notifications/view', 'notifications/get', 'notifications/list', 'health/services', 'webhooks/list'],
   });
   return (
     <>

@@ -4,7 +4,7 @@ import { load } from '../../api';
 import { loadPeople } from '../../people/people';
 import { historyTexts } from '../../texts/history';
 import { saveRows } from '../../ui/save-file';
-import { fallbackOf, recipientLabel, subjectOf, surfaceLabel, typeOf } from './labels';
+import { csvResultOf, recipientLabel, subjectOf, surfaceLabel, typeOf } from './labels';
 import { searchWithTitles } from './titles';
 
 const texts = historyTexts.csv;
@@ -35,7 +35,7 @@ export async function saveCsv(filter: NotificationFilter): Promise<Answer<undefi
     typeOf(row),
     recipientLabel(row, nameOf),
     surfaceLabel(row),
-    ((row.surface !== 'email' || row.isMention) && fallbackOf(row)) || texts.results[row.status],
+    csvResultOf(row),
     row.reason ?? '',
     String(row.attempts),
     row.key,

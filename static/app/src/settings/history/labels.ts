@@ -91,3 +91,9 @@ export function resultLineOf(row: NotificationView & Pick<NotificationRow, 'aske
   if (wasAskedInChannel(row)) return texts.askedIn(row.askedIn);
   return [texts.results[resultOf(row)], fallbackOf(row), row.reason].filter(Boolean).join(' · ');
 }
+
+export function csvResultOf(row: NotificationRow): string {
+  if (wasAskedInChannel(row)) return texts.askedIn(row.askedIn);
+  const isPlainEmail = row.surface === 'email' && !row.isMention;
+  return (isPlainEmail ? undefined : fallbackOf(row)) ?? historyTexts.csv.results[row.status];
+}
