@@ -236,3 +236,17 @@ describe('one row for each cause', () => {
     expect(itemsOf({ shutOut, missingPermissions: ['Browse'] })).toMatchObject([{ id: 'permission Browse' }]);
   });
 });
+
+it('lists the events that a webhook missed, although it works again', () => {
+  const settings = { id: 'hook-1', name: 'Deploys', url: 'https://deploys.example', events: [], owner: 'ada' };
+  const missed = { count: 1, isCut: false, reason: 'The receiver answered with status 422.' };
+  const webhook = { ...settings, isPaused: false, waiting: { count: 0, isCut: false }, sentAt: NOW, missed };
+
+  expect(toItems({ ...HEALTHY, webhooks: [webhook] }, NOW, String)).toMatchObject([
+    {
+      title: 'The webhook Deploys didn’t get 1 event',
+      text: missed.reason,
+      link: { route: expect.stringContaining('status=dead') },
+    },
+  ]);
+});
