@@ -31,13 +31,14 @@ import { toDefinitionRow, toDefinitionView } from '../views/definition-view';
 import type { PreviewDelivery } from '../views/delivery-preview';
 import { buildDryRunView } from '../views/dry-run-view';
 import type { DefinitionRow, DefinitionView, DraftCheck, DryRunView } from '../views/editor-contract';
-import { definitionId } from '../views/inputs';
+import { accountId as accountInput, definitionId } from '../views/inputs';
 import { NO_DEFINITION, NO_SUCH_SUBJECT } from '../views/words';
 import { checkApproverFields, faultsThatStopImport } from './approver-fields';
 import { createDeliveryCheck, type DeliveryCheckDeps } from './delivery-check';
 import { createDraftFieldCheck, type DraftFieldDeps, valueFaultsOf } from './draft-fields';
 import { type FileImportDeps, importFile } from './files/import-file';
 import { type CheckedDraft, isFile, readDraft, undefinedIfUnanswered } from './read-draft';
+import { findRequesterAmong, likelyRequestersOf } from './trial/trial-requester';
 import { tryWrites } from './trial/try-writes';
 
 /**
@@ -97,6 +98,8 @@ export const dryRunInput = z.object({
       .string()
       .check(z.trim(), z.regex(/^[A-Za-z0-9_-]{1,100}$/, 'must be the key of a work item or the id of a page')),
   }),
+  /** Defaults to the work item's reporter or the page's owner, or else to the author. */
+  requester: z.optional(accountInput),
 });
 
 type SaveInput = z.output<typeof saveInput>;
@@ -217,6 +220,9 @@ export function createEditing(deps: EditingDeps) {
     if (!draft.ok) return refusedFor(draft.error);
     const state = await readSubject(input.subject, space, author);
     if (!state.ok) return refused(state.error, 'subject.id');
+    const candidates = input.requester ? [input.requester] : [...likelyRequestersOf(state.value), author.accountId];
+    const requester = await findRequesterAmong(deps, candidates, draft.value.terms);
+    if (requester === undefined) return CANNOT_REQUEST;
 
     const owner = await resolveOwner(target, author);
     const reviewed = await resolveAndReview(draft.value, target);
@@ -225,8 +231,8 @@ export function createEditing(deps: EditingDeps) {
     const unsaved = { ...reviewed.draft, ...UNSAVED, id: target.stored?.id ?? UNSAVED.id, owner, space };
     const { subject } = state.value;
     const tryingWrites = tryWrites(deps, unsaved.terms, state.value);
-    const run = await alongside(dryRun(unsaved, state.value, author.accountId, {}, SKIP_CACHE), tryingWrites);
-    return answered({ ...(await buildDryRunView(run, subject, deps)), writes: await tryingWrites });
+    const run = await alongside(dryRun(unsaved, state.value, requester, {}, SKIP_CACHE), tryingWrites);
+    return answered({ ...(await buildDryRunView(run, subject, deps)), requester, writes: await tryingWrites });
   }
 
   /** A space admin can find only that space's definitions. */
@@ -403,6 +409,10 @@ const skipChannelCheck = async (draft: UnsavedDraft): Promise<CheckedDraft> => o
 const FIRST_VERSION = 1;
 const UNSAVED = { id: toDefinitionId('unsaved'), version: 0 };
 export const GONE = refused(NO_DEFINITION, 'id');
+const CANNOT_REQUEST = refused(
+  'This person can’t request approvals. Choose an active member of the site.',
+  'requester',
+);
 const DUPLICATE = 'To change this definition, select Duplicate.';
 const NAME_REUSED = refused('Another definition has this name now. Rename that one, or duplicate this one.');
 const SPACE_FULL = refused(`A space can have ${MAX_IN_SPACE} definitions. Archive one first.`);

@@ -95,6 +95,8 @@ export type DryRunView = {
   rule?: { applies: boolean; text: TextWithPeople };
   /** Only in the editor's test. */
   writes?: WritesView;
+  /** Only in the editor's test: the person who is assumed to request the approval. */
+  requester?: string;
   steps: readonly {
     name: string;
     /** Steps with the same number run at the same time. */

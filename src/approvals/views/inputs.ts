@@ -39,6 +39,11 @@ export const portalReplyInput = z.object({ id, text: z.string(), requestId });
 /** An existing participant in an approval, identified by the ID that the view uses for them. */
 export const shownPerson = z.pipe(id.check(z.minLength(1, 'must name a person')), z.transform(toPersonId));
 
+export const accountId = z.pipe(
+  z.string().check(z.refine((text) => checkAccount('', text).length === 0, 'must be the id of an Atlassian account')),
+  z.transform(toAccountId),
+);
+
 /** A new person, given as an account ID or an email address. */
 export const person = z.pipe(
   z

@@ -84,7 +84,7 @@ function ruleText(rule: QuorumRule, people: number | undefined): string {
     case 'any':
       return people === 1 ? 'they' : 'one';
     case 'number':
-      return people === undefined ? `${rule.pass}` : `${rule.pass} of ${people}`;
+      return people === undefined || people < rule.pass ? `${rule.pass}` : `${rule.pass} of ${people}`;
     case 'percent':
       return `at least ${rule.percent} %`;
     case 'all-responded':

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { InvalidInputError } from '../../../src/base/shared/errors';
-import { BEN, groupStep, userStep } from '../../support/builders';
+import { BEN, groupStep, RITA, userStep } from '../../support/builders';
 import { staffing } from '../../support/commands';
 import { START } from '../../support/fake-ports';
 import { approvalAfter } from '../../support/running-approvals';
@@ -111,14 +111,14 @@ describe('a definition', () => {
     expect(moved).toEqual(['archived', 'active']);
   });
 
-  it('can be tested on a subject, with the caller as the requester', async () => {
+  it('can be tested on a subject, with its reporter as the requester', async () => {
     const { api, asked, ran, saved } = givenAdmin();
 
     const answer = await api['definitions/dry-run'](ADMIN, { definition: formOf(), subject: WORK_ITEM });
 
     expect(answer).toMatchObject({ ok: true, value: { subject: { key: 'OPS-1' }, problems: [], steps: [] } });
     expect(asked).toEqual([{ subject: WORK_ITEM, siteUrl: ADMIN.siteUrl }]);
-    expect(ran).toMatchObject([{ draft: { name: 'Release', owner: ADMIN.accountId }, requester: ADMIN.accountId }]);
+    expect(ran).toMatchObject([{ draft: { name: 'Release', owner: ADMIN.accountId }, requester: RITA }]);
     expect(saved).toEqual([]);
   });
 

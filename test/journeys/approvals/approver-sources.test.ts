@@ -15,12 +15,11 @@ import { choicesOf, wordsOf } from '../../support/slack-reading';
 import { accepted, PEOPLE, type Story, step, TEAM } from '../../support/story';
 
 const typed = (text: string, step?: object): Asking => ({ step, fields: { [ADDRESS_FIELD]: text } });
-/** Ben requests, and Ada runs Test. */
+/** Ben requests, also in Test. */
 const managed = (manager: string | null, editable?: boolean): Asking => ({
   step: { asks: FROM_PROFILE },
   before({ sandbox }) {
-    for (const user of [PEOPLE.ben.slack, PEOPLE.ada.slack])
-      sandbox.slack.setManager({ team: TEAM, user, manager, editable });
+    sandbox.slack.setManager({ team: TEAM, user: PEOPLE.ben.slack, manager, editable });
   },
 });
 const SLACK_DOWN = [{ at: 'slack:team.profile.get', kind: 'server-error', times: 1_000 }] as const;
@@ -78,9 +77,8 @@ it.each<[string, Asking, string]>([
   const { story, approval, definition, place, direct, mails } = await askOutsider('pat', asking);
   expect(JSON.stringify(await approval())).toContain(reason);
   expect([...direct(), ...mails()]).toEqual([]);
-  expect(
-    accepted(await story.admin('definitions/dry-run', { definition, subject: place })).steps[0]?.problem,
-  ).toContain(reason);
+  const test = { definition, subject: place, requester: PEOPLE.ben.accountId };
+  expect(accepted(await story.admin('definitions/dry-run', test)).steps[0]?.problem).toContain(reason);
 
   accepted(
     await story.act('ada', { type: 'add-approver', step: 0, who: PEOPLE.cleo.accountId, reason: 'Stuck' }, place),

@@ -65,7 +65,9 @@ it('shows in a dry run who would be asked, how and when, without sending or stor
   };
 
   const subject = { kind: 'work-item', id: 'SHOP-1' };
-  const run = accepted(await story.admin('definitions/dry-run', { definition, subject }));
+  const run = accepted(
+    await story.admin('definitions/dry-run', { definition, subject, requester: PEOPLE.ada.accountId }),
+  );
   await story.settle(3);
 
   expect(run.steps).toMatchObject([

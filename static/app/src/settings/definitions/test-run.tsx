@@ -6,6 +6,9 @@ import { openTab, useChange } from '../../api';
 import { DryRun } from '../../approval/dry-run';
 import { isSame } from '../../form/part';
 import { useSource } from '../../form/source';
+import { usePeople } from '../../people/people';
+import { PersonPicker } from '../../people/people-picker';
+import type { ShownPerson } from '../../people/person';
 import { definitionTexts } from '../../texts/definitions';
 import { spaceDefinitionTexts } from '../../texts/space-definitions';
 import { Outcome } from '../../ui/feedback';
@@ -21,6 +24,7 @@ const texts = definitionTexts.test;
 /** Shows what the draft would do with a work item or page. */
 export function TestRun({ editor: { form, isBroken, setFaults } }: { editor: EditorState }): ReactElement {
   const [entered, setEntered] = useState('');
+  const [requester, setRequester] = useState<ShownPerson>();
   const [isInvalid, setInvalid] = useState(false);
   const { api, id, space } = useSource();
   const labels = space === undefined ? texts : spaceDefinitionTexts.subject[space.product];
@@ -29,11 +33,20 @@ export function TestRun({ editor: { form, isBroken, setFaults } }: { editor: Edi
 
   function send(event: FormEvent) {
     event.preventDefault();
+    runAs(requester);
+  }
+
+  function chooseRequester(person: ShownPerson | undefined): void {
+    setRequester(person);
+    if (!run.isIdle && !isBroken) runAs(person);
+  }
+
+  function runAs(person: ShownPerson | undefined): void {
     const subject = parseSubject(entered);
     setInvalid(subject === undefined);
     if (subject === undefined) return;
     run.mutate(
-      { id, definition: form, subject },
+      { id, definition: form, subject, requester: person?.accountId },
       { onSuccess: (answer) => (answer.ok || answer.faults === undefined ? undefined : setFaults(answer.faults)) },
     );
   }
@@ -60,6 +73,12 @@ export function TestRun({ editor: { form, isBroken, setFaults } }: { editor: Edi
             </div>
           )}
         </Field>
+        <PersonPicker
+          label={texts.requester}
+          hint={texts.requesterHint}
+          chosen={requester}
+          onChange={chooseRequester}
+        />
       </form>
       {/* The editor already shows the faults. */}
       {data?.ok === false && data.faults !== undefined ? null : <Outcome change={run} what={texts.failed} />}
@@ -74,7 +93,8 @@ export function TestRun({ editor: { form, isBroken, setFaults } }: { editor: Edi
 }
 
 function Result({ run }: { run: DryRunView }): ReactElement {
-  const { subject, automatic } = run;
+  const { subject, automatic, requester } = run;
+  const people = usePeople([requester]);
   return (
     <div className={styles.result} role="status">
       <h3>
@@ -84,6 +104,7 @@ function Result({ run }: { run: DryRunView }): ReactElement {
         {subject.key && subject.title}
       </h3>
       <p className="subtle">{describeStart(automatic)}</p>
+      {requester && <h4>{texts.ifRequestedBy(people.nameOf(requester))}</h4>}
       <DryRun run={run} />
       {run.writes && run.problems.length === 0 ? <Writes writes={run.writes} /> : null}
     </div>
