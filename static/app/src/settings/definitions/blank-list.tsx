@@ -1,7 +1,7 @@
 import { type ReactElement, type ReactNode, useState } from 'react';
 import { isWithin, valueAt } from '../../form/part';
 import { definitionTexts } from '../../texts/definitions';
-import { type BlankView, emptyPlaceOf } from './blanks';
+import { emptyPlaceOf } from './blanks';
 import styles from './definitions.module.css';
 import type { EditorState } from './editor-state';
 import type { Form } from './form';
@@ -9,11 +9,11 @@ import type { Form } from './form';
 const texts = definitionTexts.editor;
 
 type GoTo = (path: string) => void;
-type Props = { blanks: readonly BlankView[]; example: Form; editor: EditorState; goTo: GoTo };
+type Props = { example: Form; editor: EditorState; goTo: GoTo };
 type Question = { path: string; text: string };
 
 /** Lists what an example still needs, and then the values that it proposes, until each was opened or changed. */
-export function BlankList({ blanks, example, editor: { form, faults }, goTo }: Props): ReactElement {
+export function BlankList({ example, editor: { form, blanks, faults }, goTo }: Props): ReactElement {
   const [checked, setChecked] = useState<readonly string[]>([]);
   const empty = blanks.flatMap((blank): readonly Question[] => {
     const path = emptyPlaceOf(form, blank);
@@ -22,12 +22,12 @@ export function BlankList({ blanks, example, editor: { form, faults }, goTo }: P
       : [{ path, text: blank.choose }];
   });
   const proposed = blanks
-    .filter(({ field, isProposed }) => isProposed && !checked.includes(field))
-    .filter(({ field }) => valueAt(form, field) === valueAt(example, field))
+    .filter(({ origin, isProposed }) => isProposed && !checked.includes(origin))
+    .filter(({ field, origin }) => valueAt(form, field) === valueAt(example, origin))
     .map(({ field, choose }): Question => ({ path: field, text: choose }));
 
   function check(path: string): void {
-    setChecked([...checked, path]);
+    setChecked([...checked, ...blanks.filter(({ field }) => field === path).map(({ origin }) => origin)]);
     goTo(path);
   }
 

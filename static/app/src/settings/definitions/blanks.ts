@@ -5,6 +5,29 @@ import type { Form } from './form';
 /** What an example asks the admin for. */
 export type BlankView = GalleryItem['blanks'][number];
 
+/** A blank at its present place. `origin` is its field in the example. */
+export type PlacedBlank = BlankView & { origin: string };
+
+const STEP_INDEX = /(?<=^steps\[)\d+/;
+
+/**
+ * Follows each blank to where its step is now, and drops those of removed steps. `keys` are those of the draft, in which
+ * an example's steps have their first positions as their keys.
+ */
+export function placeBlanks(blanks: readonly BlankView[], keys: readonly number[]): readonly PlacedBlank[] {
+  function placesOf(path: string): readonly string[] {
+    const key = STEP_INDEX.exec(path)?.[0];
+    if (key === undefined) return [path];
+    const index = keys.indexOf(Number(key));
+    return index === -1 ? [] : [path.replace(STEP_INDEX, String(index))];
+  }
+
+  return blanks.flatMap((blank) => {
+    const [field, ...copies] = [blank.field, ...(blank.copies ?? [])].flatMap(placesOf);
+    return field === undefined ? [] : [{ ...blank, field, copies, origin: blank.field }];
+  });
+}
+
 /** The first of the blank's places that is still empty. */
 export const emptyPlaceOf = (form: Form, { field, copies = [] }: BlankView): string | undefined =>
   [field, ...copies].find((path) => isBlank(form, path));

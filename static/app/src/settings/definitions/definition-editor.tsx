@@ -182,7 +182,7 @@ export function DefinitionEditor(props: Props): ReactElement {
       <Outcome change={check} retry={runCheck} what={texts.notChecked} />
       <FaultList faults={faults} showsPaths={isJson} goTo={goTo} />
       <FieldWarnings warnings={[...missing.map((each) => ({ id: each.kind, text: missingText(each) })), ...warnings]} />
-      <BlankList blanks={blanks} example={initial} editor={editor} goTo={goTo} />
+      <BlankList example={initial} editor={editor} goTo={goTo} />
       <div className={styles.panes}>
         {isTesting ? <TestRun editor={editor} /> : null}
         <div className={styles.form}>

@@ -11,9 +11,16 @@ export const openDraft = (form: Form): EditorDraft => ({
   nextKey: form.steps.length,
 });
 
-/** Replaces the form. Each step gets the key of the step that was at its index. */
+/** Replaces the form. A step keeps its key if it keeps its name, as when it is moved in the JSON, or else its index. */
 export function withForm(draft: EditorDraft, form: Form): EditorDraft {
-  const keys = form.steps.map((_, index) => draft.keys[index] ?? draft.nextKey + index);
+  const unmatched = new Map(draft.form.steps.map(({ name }, index) => [index, name]));
+  const take = (index: number | undefined): number | undefined =>
+    index !== undefined && unmatched.delete(index) ? draft.keys[index] : undefined;
+  const indexOf = (name: string): number | undefined => [...unmatched].find(([, former]) => former === name)?.[0];
+
+  const unchanged = form.steps.map(({ name }, index) => (unmatched.get(index) === name ? take(index) : undefined));
+  const byName = form.steps.map(({ name }, index) => unchanged[index] ?? take(indexOf(name)));
+  const keys = byName.map((key, index) => key ?? take(index) ?? draft.nextKey + index);
   return { form, keys, nextKey: draft.nextKey + form.steps.length };
 }
 

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { isSame, type PartFaults, remainingFaults } from '../../form/part';
 import type { Opening } from '../../sentence/setting';
-import { type BlankView, withCopies } from './blanks';
+import { type BlankView, type PlacedBlank, placeBlanks, withCopies } from './blanks';
 import { type EditorDraft, openDraft, withForm } from './draft';
 import type { Form } from './form';
 import { readJson, writeJson } from './read-json';
@@ -16,6 +16,7 @@ type State = {
 export type EditorState = Opening & {
   draft: EditorDraft;
   form: Form;
+  blanks: readonly PlacedBlank[];
   faults: PartFaults;
   json: string;
   /** True if the JSON text can't be parsed. */
@@ -30,10 +31,11 @@ export type EditorState = Opening & {
 };
 
 /** Holds the draft that the form and the JSON view share. It is unsaved while it differs from `base`. */
-export function useEditor(base: Form, isNew: boolean, blanks: readonly BlankView[] = []): EditorState {
+export function useEditor(base: Form, isNew: boolean, blanksOfBase: readonly BlankView[] = []): EditorState {
   const [state, setState] = useState<State>({ draft: openDraft(base), faults: [] });
   const [target, setTarget] = useState(isNew ? { path: 'name' } : undefined);
   const { draft, faults, text } = state;
+  const blanks = placeBlanks(blanksOfBase, draft.keys);
 
   function setDraft(next: EditorDraft, json?: string): void {
     setState({
@@ -48,6 +50,7 @@ export function useEditor(base: Form, isNew: boolean, blanks: readonly BlankView
     open: (path) => setTarget(path === undefined ? undefined : { path }),
     draft,
     form: draft.form,
+    blanks,
     faults: text?.broken ?? faults,
     isBroken: text?.broken !== undefined,
     isUnsaved: text?.broken !== undefined || !isSame(base, draft.form),
