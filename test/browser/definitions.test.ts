@@ -171,9 +171,15 @@ it('keeps every option when switching between JSON and the form, and stays in th
   expect(readJson(await json.inputValue())).toEqual({ ok: true, value: { ...everything, name: 'Renamed' } });
 });
 
-it('archives a definition in place, undoes that, and duplicates it', async () => {
+it('archives a definition in place after saying what that does, undoes that, and duplicates it', async () => {
   const page = await openList();
+  await button('Edit Purchase').waitFor();
+  await storyOf(opened.sandbox).start('Purchase');
   await pick('Purchase', 'Archive');
+  const dialog = page.getByRole('dialog', { name: 'Archive “Purchase”?' });
+  await dialog.getByText('Its open approval goes on, and can still be decided.').waitFor();
+  await dialog.getByText('Workflow transitions that wait for it are refused').waitFor();
+  await press(dialog, 'Archive');
   await button('Undo for Purchase').waitFor();
   await focused(button('More actions for Purchase')).waitFor();
   await press(page, 'Undo for Purchase');

@@ -325,11 +325,17 @@ describe('a change during a save', () => {
 describe('a menu whose action makes a call', () => {
   it.each([
     ['Pause', 'automation/webhooks', 'webhooks/list'],
-    ['Archive', 'approvals', 'definitions/list'],
+    ['Restore', 'approvals', 'definitions/list'],
   ])('looks busy after %s, until the result shows', async (action, route, reload) => {
     await addWebhook(company, { events: ['approval.started'] });
-    await company.define('Deploys', [step(['ben'])]);
+    await company.admin('definitions/archive', {
+      id: await company.define('Deploys', [step(['ben'])]),
+      archived: true,
+    });
+    await company.settle(1);
     const page = await open('administration', route);
+    if (action === 'Restore') await page.getByText('Archived definitions').click();
+    await button(page, 'More actions for Deploys').waitFor();
     const read = await holdCall(page, reload);
     const busy = button(page, 'More actions for Deploys').and(page.locator('[aria-busy="true"]'));
 

@@ -79,6 +79,7 @@ it('reads the list of workspaces again right after a change on another page', as
   await sidebar.getByRole('button', { name: 'Approval definitions' }).click();
   await frame.getByRole('button', { name: 'More actions for Purchase' }).click();
   await frame.getByRole('menuitem', { name: 'Archive' }).press('Enter');
+  await frame.getByRole('dialog').getByRole('button', { name: 'Archive' }).click();
   await frame.getByRole('button', { name: 'Undo for Purchase' }).waitFor();
   await sidebar.getByRole('button', { name: 'Slack and email' }).click();
 

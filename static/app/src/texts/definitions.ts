@@ -48,6 +48,20 @@ export const definitionTexts = {
     notRestored: 'Couldn’t restore the definition',
     notExported: 'Couldn’t export the definition',
   },
+  archiving: {
+    title: (name: string) => `Archive “${name}”?`,
+    /** Approvals that the admin can't open aren't counted, so 0 doesn't mean that there are none. */
+    open(count: number, isCut: boolean): string {
+      if (count === 0) return 'Any open approvals go on, and can still be decided.';
+      const counted = isCut ? `Its ${count} or more open approvals go` : plural(count, 'Its open approval goes', 'Its # open approvals go');
+      return `${counted} on, and can still be decided.`;
+    },
+    noStarts: 'Until you restore it, nobody can request or restart it, and Baton doesn’t start or renew it.',
+    transitions:
+      'Workflow transitions that wait for it are refused, except for work items that it approves. To open them, remove the rule “Approved in Baton” from the workflow.',
+    existingPages: 'If Baton is starting it on a space’s existing pages, that stops.',
+    state: 'Where other definitions were used too, only they decide whether something shows as approved.',
+  },
   gallery: {
     what: 'the examples',
     blank: 'Start from scratch',

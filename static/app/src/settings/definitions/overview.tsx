@@ -27,6 +27,7 @@ import { useSettled } from '../../ui/settled';
 import { useStableOrder } from '../../ui/stable-order';
 import { Status } from '../../ui/status';
 import { type Column, Table } from '../../ui/table';
+import { ArchiveDialog, useArchiving } from './archive-dialog';
 import styles from './definitions.module.css';
 import { DirectRequest } from './direct-request';
 import type { Form } from './form';
@@ -342,6 +343,7 @@ const StartCondition = ({ condition }: { condition: NonNullable<Form['startWhen'
 function Actions({
   id,
   name,
+  space,
   archived,
   isMoved,
   isShared,
@@ -349,10 +351,8 @@ function Actions({
 }: DefinitionRow & OpenHandlers & { isMoved: boolean; isShared: boolean }): ReactElement {
   const { api } = useSource();
   const { route, goTo } = useNavigation();
-  const archive = useChange(`${api}/archive`, {
-    done: (changed) => (changed.archived ? texts.wasArchived : texts.wasRestored)(changed.name),
-    outdates: [`${api}/list`, `${api}/activity`],
-  });
+  const archive = useArchiving();
+  const [isConfirming, setConfirming] = useState(false);
   const download = useChange(`${api}/export`, { isRead: true });
   const move = (): void => archive.mutate({ id, archived: !archived });
   const save = (): void =>
@@ -374,12 +374,14 @@ function Actions({
             { label: isShared ? spaceTexts.copy : texts.duplicate, choose: () => copy(id) },
             !isShared && { label: versionTexts.menu, choose: () => goTo(`${route}/${id}/versions`) },
             !isShared && { label: texts.export, choose: save },
-            !isShared && { label: archived ? texts.restore : texts.archive, choose: move },
+            !isShared && archived && { label: texts.restore, choose: move },
+            !isShared && !archived && { label: texts.archive, choose: () => setConfirming(true) },
           ]}
         />
       </section>
       <Outcome change={archive} what={archived ? texts.notRestored : texts.notArchived} />
       <Outcome change={download} what={texts.notExported} />
+      {isConfirming && <ArchiveDialog id={id} name={name} space={space} close={() => setConfirming(false)} />}
     </>
   );
 }
