@@ -73,6 +73,26 @@ describe('a space’s Approvals page', () => {
     await page.getByText('5 of 259 approvals have started').waitFor();
   }, 90_000);
 
+  it('says above the list why Baton stopped, and lists the remaining pages', async () => {
+    const { page, sandbox } = opened;
+    const story = storyOf(sandbox);
+    const id = await story.define('Handbook', [OWNER_STEP]);
+    const run = { definitionId: id, ids: [0, 1].map(pageIdAt), perDay: 1 };
+    await story.inSpace('space-approvals', 'existing/start', 'cleo', run, 'POL');
+    await sandbox.drain();
+    await story.admin('definitions/archive', { id, archived: true });
+    await story.settle(0.1);
+    await openInConfluence(opened, 'space-approvals', 'cleo');
+
+    const notice = page.getByRole('region', { name: 'Existing pages' });
+    await notice.getByText('The definition was archived. Restore it, or choose another.').waitFor();
+    await notice.getByText('1 page wasn’t started').click();
+    await notice.getByRole('button', { name: 'Policy 2' }).waitFor();
+    const row = await page.getByRole('row', { name: 'Policy 1' }).boundingBox();
+    expect((await notice.boundingBox())?.y).toBeLessThan(row?.y ?? 0);
+    expect(await seriousFaults(page)).toEqual([]);
+  }, 90_000);
+
   it('offers the start without a count if the search fails', async () => {
     const { page } = opened;
     await page.route('**/__bridge?*', (route) =>
@@ -83,6 +103,25 @@ describe('a space’s Approvals page', () => {
 
     await page.getByText('Some pages may have no approval').waitFor();
     await page.getByRole('button', { name: 'Start approvals…' }).waitFor();
+  });
+});
+
+describe('a space whose pages all have an approval', () => {
+  const opened = pageForEach({
+    open: () => openSandbox({ world: worldWithHandbook(1), prepare: false, clock: 'running', port: 0 }),
+  });
+
+  it('still offers to start another definition', async () => {
+    const { page, sandbox } = opened;
+    const story = storyOf(sandbox);
+    for (const name of ['Handbook', 'Legal']) await story.define(name, [OWNER_STEP]);
+    await story.start('Handbook', { place: { kind: 'page', id: pageIdAt(0) } });
+    await story.settle(1);
+    await openInConfluence(opened, 'space-approvals', 'cleo');
+
+    await page.getByRole('heading', { name: 'Put existing pages under review' }).waitFor();
+    await press(page, 'Start approvals…');
+    await page.getByRole('combobox', { name: 'Definition' }).waitFor();
   });
 });
 

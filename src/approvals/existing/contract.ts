@@ -15,6 +15,9 @@ export type ExistingPreview = {
   cursor?: string;
 };
 
+/** Pages on which no approval was started, for one reason. `ids` are only the first of a long list. */
+export type UnstartedPages = { reason: string; count: number; ids: readonly string[] };
+
 /** How far Baton is with starting approvals on a space's existing pages, one portion of them each weekday. */
 export type ExistingProgress = {
   state: 'running' | 'done' | 'stopped';
@@ -24,4 +27,8 @@ export type ExistingProgress = {
   skipped: number;
   /** When the next portion is due. It is in the past while a portion is starting, or waits for the site's share. */
   nextAt?: number;
+  /** Why Baton stopped by itself, and what to do. */
+  cause?: string;
+  /** The pages that were skipped, and after a stop those whose turn hadn't come. */
+  unstarted?: readonly UnstartedPages[];
 };

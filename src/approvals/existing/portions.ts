@@ -52,12 +52,17 @@ async function startNextPages(services: ApprovalServices, spaceId: string, run: 
 
   const ids = restOfPortion.slice(0, PAGES_PER_TASK);
   const portion = { spaceId, run, definition, isBulk: doneInPortion + restOfPortion.length > MAX_SINGLE_MESSAGES };
-  const outcomes = await inParallel(MAX_CONCURRENT, ids, (id) => startOrSkip(services, portion, id));
-  const started = outcomes.filter((isStarted) => isStarted).length;
+  const outcomes = await inParallel(MAX_CONCURRENT, ids, async (id) => {
+    const outcome = await startOrSkip(services, portion, id);
+    return outcome === 'started' ? [] : [{ id, reason: outcome }];
+  });
+  const skipped = outcomes.flat();
+  const started = ids.length - skipped.length;
   await quota.spend({ points: started * POINTS_PER_START.later });
 
   const left = run.left.slice(ids.length);
-  const counts = { left, started: run.started + started, skipped: run.skipped + ids.length - started };
+  const skippedPages = [...(run.skippedPages ?? []), ...skipped];
+  const counts = { left, started: run.started + started, skipped: run.skipped + skipped.length, skippedPages };
   const waitsForNextPortion = ids.length === restOfPortion.length && left.length > 0;
   const nextAt = waitsForNextPortion ? await findNextPortionTime(run, clock.now()) : clock.now();
   await changeAndContinue('system', (current) => {

@@ -6,7 +6,8 @@ import { runEndKey, runStartedAt } from '../notify/keys';
 import { RUN_PREFIX } from '../notify/starts/ids';
 import { type StartNote, startNoticeHistory, startNoticeSnapshot, startNoticeTopic } from '../notify/starts/notices';
 import type { ApprovalServices } from '../services';
-import { type ExistingRun, isUnderWay, runDocumentOf, runIn, runProgressOf } from './stored-run';
+import { causeText, causeWithRemedy, skippedByReason } from './progress';
+import { type ExistingRun, isUnderWay, runDocumentOf, runIn, totalOf } from './stored-run';
 
 /**
  * What people read about a run, which starts approvals on a space's existing pages: its lines in the audit log, the
@@ -25,28 +26,41 @@ export const fetchRunNames = async (
 });
 
 const withSeparators = (count: number): string => count.toLocaleString('en-US');
-const totalOf = (run: ExistingRun): string => plural(runProgressOf(run).total, '# page', '# pages', withSeparators);
+const pagesText = (count: number): string => plural(count, '# page', '# pages', withSeparators);
 
 function resultOf(run: ExistingRun, { definition }: Names): string {
   const skipped = run.skipped === 0 ? '' : `, and skipped ${withSeparators(run.skipped)}`;
-  return `Baton started “${definition}” on ${withSeparators(run.started)} of ${totalOf(run)}${skipped}`;
+  return `Baton started “${definition}” on ${withSeparators(run.started)} of ${pagesText(totalOf(run))}${skipped}`;
 }
 
 export function auditLineOf(run: ExistingRun, names: Names): ChangeLine {
   const what = `Approvals for existing pages in ${names.space}`;
   if (isUnderWay(run))
-    return { what, after: `Started: “${names.definition}” on ${totalOf(run)}, ${run.perDay} each weekday` };
-  return { what, after: `${run.isStopped ? 'Stopped' : 'Finished'}: ${resultOf(run, names)}` };
+    return { what, after: `Started: “${names.definition}” on ${pagesText(totalOf(run))}, ${run.perDay} each weekday` };
+  const end = `${run.isStopped ? 'Stopped' : 'Finished'}: ${resultOf(run, names)}`;
+  const cause = causeText(run);
+  return { what, after: cause === undefined ? end : `${end}. ${cause}` };
 }
 
 const headingOf = (isStopped: boolean): string => `${isStopped ? 'Stopped' : 'Finished'} starting approvals`;
 
 function endNoteOf(run: ExistingRun, names: Names): StartNote {
   const title = `${headingOf(run.isStopped)} in ${names.space}`;
-  const next = run.isStopped
-    ? 'No approval was cancelled. To continue, select Start approvals on the space’s Approvals page.'
-    : 'The space’s Approvals page shows the decisions.';
-  return { title, text: `${title}.\n${resultOf(run, names)}. ${next}`, actor: 'started these approvals' };
+  // The notice names no page, because it can pass on to people who can't open them.
+  const lines = [
+    `${title}.`,
+    causeWithRemedy(run),
+    `${resultOf(run, names)}.`,
+    ...skippedByReason(run).map(({ reason, count }) => `${pagesText(count)}: ${reason}.`),
+    nextStepOf(run),
+  ];
+  return { title, text: lines.filter((line) => line !== undefined).join('\n'), actor: 'started these approvals' };
+}
+
+function nextStepOf({ isStopped, skippedPages = [] }: ExistingRun): string {
+  if (isStopped)
+    return 'No approval was cancelled. The space’s Approvals page lists the remaining pages. To continue, select Start approvals there.';
+  return `The space’s Approvals page shows the decisions${skippedPages.length === 0 ? '' : ', and the skipped pages'}.`;
 }
 
 /** A space keeps only its latest run, so the next one makes a waiting notice obsolete. */

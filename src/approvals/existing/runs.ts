@@ -10,22 +10,28 @@ import { inScope } from '../core/scope';
 import type { ApprovalServices } from '../services';
 import { existingTask } from '../store/tasks';
 import { auditLineOf, fetchRunNames } from './report';
-import { type ExistingRun, isUnderWay, lastTurn, runDocumentOf, runIn } from './stored-run';
+import { type ExistingRun, isUnderWay, lastTurn, runDocumentOf, runIn, type StopCause } from './stored-run';
 
 type Actor = AccountId | 'system';
 type NewRun = Pick<ExistingRun, 'definitionId' | 'by' | 'perDay' | 'timeZone' | 'left'>;
 
-/** Fails with the reason why a run can't use the definition. */
+export type RunObstacle = Extract<
+  StopCause,
+  'space-archived' | 'definition-archived' | 'out-of-scope' | 'needs-requester'
+>;
+
+/** Fails with the reason why no run can use the definition in this space. */
 export async function loadUsableDefinition(
-  { definitions }: ApprovalServices,
+  { definitions, archivedSpaces }: ApprovalServices,
   id: DefinitionId,
   space: OwningSpace,
-): Promise<Result<Definition, string>> {
+): Promise<Result<Definition, RunObstacle>> {
+  if (await archivedSpaces.has({ kind: 'page', id: space.id })) return err('space-archived');
   const definition = await definitions.load(id);
-  if (!definition || !inScope(definition.scope, { kind: 'page', container: space.key, containerId: space.id }))
-    return err('This definition isn’t available in this space. Choose another.');
-  if (definition.steps.some(({ asks }) => asks.type === 'chosen'))
-    return err('This definition needs a requester to choose its approvers. Choose another.');
+  if (definition === undefined) return err('definition-archived');
+  if (!inScope(definition.scope, { kind: 'page', container: space.key, containerId: space.id }))
+    return err('out-of-scope');
+  if (definition.steps.some(({ asks }) => asks.type === 'chosen')) return err('needs-requester');
   return ok(definition);
 }
 
@@ -45,8 +51,9 @@ export function createSpaceRun(services: ApprovalServices, spaceId: string) {
     const { saved } = await retryOnConflict<{ saved?: ExistingRun }>(document.ref.key, async () => {
       const { version, data } = await document.load(store);
       const current = runIn(data);
-      const next = update(current);
-      if (next === undefined) return {};
+      const updated = update(current);
+      if (updated === undefined) return {};
+      const next: ExistingRun = { ...updated, v: 2 };
       const startsOrEnds = current === undefined || isUnderWay(current) !== isUnderWay(next);
       const lines = startsOrEnds ? [auditLineOf(next, await fetchRunNames(services, spaceId, next))] : [];
       const isSaved = await document.save(store, { version, data: next }, changeWrites(services, by, lines));
@@ -69,13 +76,23 @@ export function createSpaceRun(services: ApprovalServices, spaceId: string) {
     return saved;
   };
 
-  const stop = ({ startedAt }: ExistingRun, by: Actor): Promise<unknown> =>
+  const stop = ({ startedAt }: ExistingRun, by: Actor, stopCause?: StopCause): Promise<unknown> =>
     changeAndContinue(by, (run) =>
-      run?.startedAt === startedAt && isUnderWay(run) ? { ...run, isStopped: true, nextAt: clock.now() } : undefined,
+      run?.startedAt === startedAt && isUnderWay(run)
+        ? { ...run, isStopped: true, stopCause, nextAt: clock.now() }
+        : undefined,
     );
 
   const isActive = async (account: AccountId): Promise<boolean> =>
     (await profiles.fetchActiveStatus([account], SKIP_CACHE)).get(account) === true;
+
+  async function checkRun(run: ExistingRun, space: OwningSpace | undefined): Promise<Result<Definition, StopCause>> {
+    if (space === undefined) return err('space-hidden');
+    const definition = await loadUsableDefinition(services, run.definitionId, space);
+    if (!definition.ok) return definition;
+    if (!(await isLicensed())) return err('not-licensed');
+    return (await isActive(run.by)) ? definition : err('admin-deactivated');
+  }
 
   return {
     change,
@@ -92,15 +109,15 @@ export function createSpaceRun(services: ApprovalServices, spaceId: string) {
         if (previous && isUnderWay(previous)) return undefined;
         // `startedAt` identifies the run, so it must differ from that of the previous one.
         const startedAt = Math.max(clock.now(), (previous?.startedAt ?? 0) + 1);
-        return { ...run, v: 1, startedAt, started: 0, skipped: 0, nextAt: clock.now(), isStopped: false };
+        return { ...run, v: 2, startedAt, started: 0, skipped: 0, nextAt: clock.now(), isStopped: false };
       });
     },
 
     /** Returns the run's definition, or stops a run that can't go on. `space` is undefined if Baton can't open it. */
     async checkOrStop(run: ExistingRun, space: OwningSpace | undefined): Promise<Definition | undefined> {
-      const definition = space && (await loadUsableDefinition(services, run.definitionId, space));
-      if (definition?.ok && (await isLicensed()) && (await isActive(run.by))) return definition.value;
-      await stop(run, 'system');
+      const checked = await checkRun(run, space);
+      if (checked.ok) return checked.value;
+      await stop(run, 'system', checked.error);
       return undefined;
     },
   };

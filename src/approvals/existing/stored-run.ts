@@ -3,15 +3,28 @@ import { defineDocument } from '../../base/ledger/define-document';
 import { toAccountId, toDefinitionId } from '../../base/shared/brand';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { RUN_STATE } from '../definition/definition-codec';
-import type { ExistingProgress } from './contract';
 
 /**
  * A run starts one definition's approvals on the existing pages that an admin of a Confluence space has chosen. It
  * handles a portion of `perDay` pages each weekday, until none are left or it is stopped.
  */
 
+const stopCause = z.enum([
+  'definition-archived',
+  'out-of-scope',
+  'needs-requester',
+  'space-archived',
+  'space-hidden',
+  'not-licensed',
+  'admin-deactivated',
+]);
+export type StopCause = z.output<typeof stopCause>;
+
+const skipReason = z.enum(['unavailable', 'archived', 'condition', 'has-approval', 'no-step', 'refused', 'failed']);
+export type PageSkipCause = z.output<typeof skipReason>;
+
 const schema = z.object({
-  v: z.literal(1),
+  v: z.literal([1, 2]),
   definitionId: z.pipe(z.string(), z.transform(toDefinitionId)),
   by: z.pipe(z.string(), z.transform(toAccountId)),
   startedAt: z.number(),
@@ -21,9 +34,13 @@ const schema = z.object({
   left: z.array(z.string()),
   started: z.number(),
   skipped: z.number(),
+  /** Lacks the pages that were skipped in format 1. */
+  skippedPages: z.optional(z.array(z.object({ id: z.string(), reason: skipReason }))),
   /** When the next portion is due. After the end, it stays set until the admin's notification is stored. */
   nextAt: z.optional(z.number()),
   isStopped: z.boolean(),
+  /** Set together with `isStopped`, unless an admin stopped the run. */
+  stopCause: z.optional(stopCause),
 });
 
 export type ExistingRun = DeepReadonly<z.output<typeof schema>>;
@@ -52,9 +69,4 @@ export const runIn = (stored: StoredRun): ExistingRun | undefined => ('left' in 
 
 export const isUnderWay = ({ left, isStopped }: ExistingRun): boolean => left.length > 0 && !isStopped;
 
-export function runProgressOf(run: ExistingRun): ExistingProgress {
-  const { definitionId, left, started, skipped, nextAt, isStopped } = run;
-  const counts = { definitionId, total: started + skipped + left.length, started, skipped };
-  if (isUnderWay(run)) return { ...counts, state: 'running', nextAt };
-  return { ...counts, state: isStopped ? 'stopped' : 'done' };
-}
+export const totalOf = ({ started, skipped, left }: ExistingRun): number => started + skipped + left.length;

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { type Answer, answered, refused } from '../../base/shared/answer';
+import { type Answer, answered, type RefusedAnswer, refused } from '../../base/shared/answer';
 import { RUN_LIMITS } from '../../base/shared/size';
 import { loadWallClock } from '../../base/time/wall-clock';
 import { call } from '../../features/call';
@@ -7,8 +7,9 @@ import type { Viewer } from '../../site/subjects/viewer';
 import type { OwningSpace } from '../core/owning-space';
 import type { ExistingPreview, ExistingProgress } from '../existing/contract';
 import { previewPages } from '../existing/pages';
-import { createSpaceRun, loadUsableDefinition } from '../existing/runs';
-import { isUnderWay, runProgressOf } from '../existing/stored-run';
+import { runProgressOf } from '../existing/progress';
+import { createSpaceRun, loadUsableDefinition, type RunObstacle } from '../existing/runs';
+import { isUnderWay } from '../existing/stored-run';
 import { refusalText } from '../notify/words/refusals';
 import type { ApprovalServices } from '../services';
 import { definitionId, pageId } from '../views/inputs';
@@ -28,6 +29,17 @@ const startInput = z.object({
 
 const ONLY_PAGES = refused('Open Approvals from the sidebar of a Confluence space.');
 const UNDER_WAY = refused('Baton is already starting approvals in this space. Wait until it’s done, or select Stop.');
+
+const UNAVAILABLE = refused('This definition isn’t available in this space. Choose another.', 'definitionId');
+const REFUSALS: Record<RunObstacle, RefusedAnswer> = {
+  'space-archived': refused('This space is archived. Restore it to start approvals.'),
+  'definition-archived': UNAVAILABLE,
+  'out-of-scope': UNAVAILABLE,
+  'needs-requester': refused(
+    'This definition needs a requester to choose its approvers. Choose another.',
+    'definitionId',
+  ),
+};
 
 /** The calls with which a Confluence space's admin starts approvals on its existing pages. */
 export function createExistingPageCalls(services: ApprovalServices) {
@@ -54,7 +66,7 @@ export function createExistingPageCalls(services: ApprovalServices) {
       input: previewInput,
       run: forAdmins(async (input, { accountId, admin: { space } }): Promise<Answer<ExistingPreview>> => {
         const definition = await loadUsableDefinition(services, input.definitionId, space);
-        if (!definition.ok) return refused(definition.error, 'definitionId');
+        if (!definition.ok) return REFUSALS[definition.error];
         return answered(await previewPages(services, definition.value, space, accountId, input.cursor));
       }),
     }),
@@ -69,7 +81,7 @@ export function createExistingPageCalls(services: ApprovalServices) {
           return refused('Baton doesn’t know this time zone.', 'timeZone');
         if (!(await services.isLicensed())) return refused(refusalText('not-licensed', 'this page'));
         const definition = await loadUsableDefinition(services, input.definitionId, space);
-        if (!definition.ok) return refused(definition.error, 'definitionId');
+        if (!definition.ok) return REFUSALS[definition.error];
         if ((await refreshProgress(space))?.state === 'running') return UNDER_WAY;
         const run = await createSpaceRun(services, space.id).start({ ...terms, by, timeZone, left: [...new Set(ids)] });
         return run === undefined ? UNDER_WAY : answered(runProgressOf(run));

@@ -212,6 +212,8 @@ export type ModuleContext = {
   colorMode?: string;
   /** The key of the Jira or Confluence space in which the page is shown. */
   space?: string;
+  /** Only in Confluence. */
+  spaceId?: string;
   /** The Confluence page that contains the macro. Forge doesn't guarantee `version`. */
   content: { id: string; version?: number; isEditing: boolean; isLive: boolean };
   /** Set when this page runs in a modal opened by another page of the app. */
@@ -249,6 +251,7 @@ async function readContext(): Promise<ModuleContext> {
     appPath: /extension\/([^/]+\/[^/]+)/.exec(localId)?.[1] ?? '',
     colorMode: theme?.colorMode,
     space: extension.project?.key ?? extension.space?.key,
+    spaceId: extension.space?.id,
     content: {
       id: String(content?.id),
       version: Number(content?.version) || undefined,

@@ -162,6 +162,13 @@ it('leaves out pages that don’t qualify, in the preview and on their turn', as
   await book.begin(50, { ids: [...book.ids, '999'] });
   expect(await book.progress()).toMatchObject({ state: 'done', started: 3, skipped: 11 });
   expect(book.startedPages()).toEqual([...before, ...qualifying].sort());
+  expect((await book.progress())?.unstarted).toEqual([
+    { reason: 'Deleted, moved, or restricted', count: 4, ids: [...[6, 7, 8].map(pageIdAt), '999'] },
+    { reason: 'Archived', count: 1, ids: [pageIdAt(9)] },
+    { reason: 'The start condition isn’t met', count: 2, ids: [10, 11].map(pageIdAt) },
+    { reason: 'Already open, approved, or rejected', count: 4, ids: [2, 3, 4, 5].map(pageIdAt) },
+  ]);
+  expect(JSON.stringify(book.messages('cleo'))).toContain('2 pages: The start condition isn’t met.');
 });
 
 it.each(['cleo', 'ada'] as const)(
@@ -174,6 +181,7 @@ it.each(['cleo', 'ada'] as const)(
     await book.begin(2, { definitionId: id });
 
     expect(book.startedPages()).toEqual([pageIdAt(1)]);
+    expect((await book.progress())?.unstarted).toMatchObject([{ reason: 'Deleted, moved, or restricted' }]);
   },
 );
 
@@ -226,16 +234,36 @@ describe('the end of a run', () => {
     expect(book.headlines('cleo')).toEqual([STOPPED, FINISHED]);
   });
 
+  async function saveHandbook(changes: object): Promise<void> {
+    const definition = { name: 'Handbook', steps: [OWNER_STEP], ...changes };
+    accepted(await book.admin('definitions/save', { id: book.definitionId, definition }));
+  }
+
   const causes = [
     {
-      cause: 'the definition is archived',
+      cause: 'The definition was archived',
       told: [STOPPED],
       act: async () => accepted(await book.admin('definitions/archive', { id: book.definitionId, archived: true })),
     },
-    { cause: 'the admin is deactivated', told: [], act: async () => book.sandbox.jira.setActive(CLEO, false) },
+    {
+      cause: 'The definition is no longer available in this space',
+      told: [STOPPED],
+      act: () => saveHandbook({ scope: { type: 'chosen', spaces: ['SHOP'] } }),
+    },
+    {
+      cause: 'The definition now needs a requester',
+      told: [STOPPED],
+      act: () => saveHandbook({ steps: [step([], { asks: { type: 'chosen' } })] }),
+    },
+    { cause: 'The space was archived', told: [STOPPED], act: async () => book.sandbox.confluence.archiveSpace('POL') },
+    {
+      cause: 'The admin who started the approvals was deactivated',
+      told: [],
+      act: async () => book.sandbox.jira.setActive(CLEO, false),
+    },
   ];
 
-  it.each(causes)('comes before the next portion if $cause', async ({ act, told }) => {
+  it.each(causes)('comes before the next portion, and says $cause', async ({ cause, act, told }) => {
     book = await openHandbook(2);
     await book.begin(1);
     await act();
@@ -243,15 +271,20 @@ describe('the end of a run', () => {
 
     expect(book.startedPages()).toHaveLength(1);
     expect(book.headlines('cleo')).toEqual(told);
-    expect((await audited()).at(-1)).toContain('Stopped');
+    expect(JSON.stringify(book.messages(told.length > 0 ? 'cleo' : 'ada'))).toContain(cause);
+    expect((await audited()).at(-1)).toMatch(new RegExp(`Stopped.*${cause}`));
   });
 
-  it.each(causes)('shows at once if $cause', async ({ act }) => {
+  it.each(causes)('shows at once, with the remaining pages, that $cause', async ({ cause, act }) => {
     book = await openHandbook(2);
     await book.begin(1);
     await act();
 
-    expect(await book.progress('ada')).toMatchObject({ state: 'stopped' });
+    expect(await book.progress('ada')).toMatchObject({
+      state: 'stopped',
+      cause: expect.stringContaining(cause),
+      unstarted: [{ reason: 'Still waiting at the stop', ids: [pageIdAt(1)] }],
+    });
   });
 
   it('is told later if neither Slack nor email takes the message', async () => {
@@ -309,7 +342,7 @@ it('stores a run beside the definitions, but keeps it out of their list and the 
   expect(book.stored('definition').find(({ key }) => key === 'existing-40001')?.value).toMatchObject({
     state: 'existing',
     data: {
-      v: 1,
+      v: 2,
       definitionId: book.definitionId,
       by: CLEO,
       startedAt,

@@ -1,7 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ComponentType, ReactElement } from 'react';
-import type { SpaceOverview } from '../../../../src/app/contract';
-import { openModule, readConfluence } from '../api';
+import { loadContext, openModule, readConfluence } from '../api';
 import { useOpen } from '../frame/app-link';
 import { to } from '../frame/destinations';
 import { Frame } from '../frame/frame';
@@ -9,7 +8,9 @@ import { sidebarRoutes } from '../frame/navigation';
 import { PageHeading } from '../frame/page-heading';
 import { useExport } from '../lists/use-export';
 import { spaceTexts as texts } from '../texts/space';
+import { Loading } from '../ui/feedback';
 import { PlainButton } from '../ui/plain-button';
+import { isAwaited } from '../ui/settled';
 import { Tabs } from '../ui/tab-list';
 import { ROUTE, useChoices } from './address';
 import { ApprovalRows } from './approval-rows';
@@ -40,7 +41,7 @@ function SpaceApprovals(): ReactElement {
   const csv = useExport((progress) => exportRows(rowChoices, progress));
   const space = rows.summary?.space;
   const openPage = useOpen();
-  const isAdmin = useIsAdmin(space);
+  const { isAdmin, isRoleAwaited } = useRole();
   return (
     <>
       <PageHeading title={texts.title(space?.name)}>
@@ -61,13 +62,15 @@ function SpaceApprovals(): ReactElement {
         {tab === 'other' ? null : csv.buttons}
       </PageHeading>
       {csv.outcome}
-      <div className="in-order">
-        <Tabs
-          label={texts.tabs.label}
-          tabs={TABS}
-          open={tab ?? 'approvals'}
-          onOpen={(id) => open(id === 'other' ? { tab: id } : {})}
-        >
+      <Tabs
+        label={texts.tabs.label}
+        tabs={TABS}
+        open={tab ?? 'approvals'}
+        onOpen={(id) => open(id === 'other' ? { tab: id } : {})}
+      >
+        <div className="in-order">
+          {isRoleAwaited && <Loading what={texts.approvals} />}
+          {isAdmin && <ExistingPagesNotice summary={rows.summary} isSummaryAwaited={isAwaited(rows.list)} />}
           {tab === 'other' ? (
             <OtherPages
               search={choices.search}
@@ -77,24 +80,22 @@ function SpaceApprovals(): ReactElement {
           ) : (
             <ApprovalRows {...rows} choices={choices} open={open} />
           )}
-        </Tabs>
-        {rows.summary && isAdmin ? <ExistingPagesNotice summary={rows.summary} /> : null}
-      </div>
+        </div>
+      </Tabs>
     </>
   );
 }
 
 /** Only decides what to show. Asking from the browser costs no REST points. */
-function useIsAdmin(space: SpaceOverview['space'] | undefined): boolean {
-  const { data } = useQuery({
-    queryKey: ['space/operations', space?.id],
-    queryFn: () => readConfluence(`/wiki/api/v2/spaces/${space?.id}/operations`),
-    enabled: space !== undefined,
+function useRole(): { isAdmin: boolean; isRoleAwaited: boolean } {
+  const read = useQuery({
+    queryKey: ['space/operations'],
+    queryFn: async () => readConfluence(`/wiki/api/v2/spaces/${(await loadContext()).spaceId}/operations`),
     staleTime: Number.POSITIVE_INFINITY,
   });
-  const operations: unknown = Object(data).operations;
-  return (
+  const operations: unknown = Object(read.data).operations;
+  const isAdmin =
     Array.isArray(operations) &&
-    operations.some((each) => each.operation === 'administer' && each.targetType === 'space')
-  );
+    operations.some((each) => each.operation === 'administer' && each.targetType === 'space');
+  return { isAdmin, isRoleAwaited: isAwaited(read) };
 }

@@ -6,6 +6,7 @@ export const existingTexts = {
   withoutApproval: (count: number) => plural(count, '# page has no approval', '# pages have no approval'),
   uncounted: 'Some pages may have no approval',
   toRequest: 'Some pages need a new approval',
+  noneWithout: 'Put existing pages under review',
   previewFirst: 'You’ll see a preview first.',
   definitionFirst: 'You’ll create a definition first, from an example.',
   stopped: (started: number) => `Stopped after ${formatNumber(started)}. No approval was cancelled.`,
@@ -16,6 +17,10 @@ export const existingTexts = {
   next: (day: string) => `The next pages start on ${day}.`,
   soon: 'Baton starts today’s pages as soon as it can.',
   skipped: (count: number) => plural(count, '# page was skipped.', '# pages were skipped.'),
+  unstarted: {
+    title: (count: number) => plural(count, '# page wasn’t started', '# pages weren’t started'),
+    hidden: (count: number) => plural(count, '# page that you can’t open', '# pages that you can’t open'),
+  },
   stop: 'Stop',
   notStopped: 'Couldn’t stop',
 
