@@ -96,7 +96,7 @@ async function savePast(stage: Stage): Promise<void> {
     module: 'administration',
     route: 'approvals',
     prepare: writeHardwareOrder,
-    text: 'is at least 5,000',
+    text: 'is at least 5000',
   });
 }
 

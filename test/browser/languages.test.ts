@@ -28,6 +28,10 @@ it.each(['de-DE', 'en-US'])('saves only an amount that can be read in one way, i
     await page.getByRole('button', { name: /Amount is at least 700/ }).waitFor();
     expect(await number.inputValue()).toBe(typed);
   }
+  await number.fill('');
+  await page.getByRole('button', { name: /Amount is at least …/ }).waitFor();
+  await activate('Save');
+  await page.getByText('This must be a number.').waitFor();
   await number.fill('1500.50');
   await page.getByText('An empty Amount doesn’t skip this step.').waitFor();
   await activate('Save');

@@ -90,6 +90,13 @@ describe('a question', () => {
     expect(toCondition(withComparison(first(bug), 'is-not'))).toEqual(not(bug));
   });
 
+  it('starts with an empty limit for a number field, until another field is chosen', () => {
+    const onAmount = withFact(first(bug), 'field:amount', { isNumber: true });
+
+    expect(toCondition(onAmount)).toEqual({ op: 'at-least', fact: 'field:amount', value: Number.NaN });
+    expect(toCondition(withFact(onAmount, 'status'))).toEqual(isIn('status'));
+  });
+
   it('drops its values when its fact changes', () => {
     expect(toCondition(withFact(first(bug), 'status'))).toEqual(isIn('status'));
     expect(withFact(first(bug), 'type')).toEqual(first(bug));

@@ -172,12 +172,29 @@ describe('the delivery setting', () => {
 });
 
 it.each([
-  [5000, 'Amount is at least 5,000'],
+  [5000, 'Amount is at least 5000'],
+  [Number.NaN, 'Amount is at least …'],
   [0.0125, 'Amount is at least 0.0125'],
 ])('describes a condition with the number %d', (value, text) => {
   const when = { op: 'at-least', fact: 'field:amount', value } as const;
 
   expect(describeCondition(when, [{ id: 'amount', name: 'Amount' }])).toBe(text);
+});
+
+it.each([
+  [['T1'], 'Asked directly'],
+  [['T1', 'T2'], 'Asked directly (Name of T1)'],
+  [['T2'], 'Asked directly (workspace not connected)'],
+])('describes a chosen workspace while %j are connected', (connected, text) => {
+  const workspaces = connected.map((teamId) => ({ teamId, name: `Name of ${teamId}` }));
+
+  expect(deliveryWords({ mode: 'direct', workspace: 'T1' }, workspaces)).toBe(text);
+});
+
+it.each(['all', 'any'] as const)('calls an erased external approver a former user, if %s must approve', (type) => {
+  const asks = { type: 'external', emails: ['former:user-a3d8', 'eve@example.com'] } as const;
+
+  expect(flowWords({ flow: [{ asks, quorum: { type }, together: false }] }, String)).toMatch(/^Former user \w+ eve@/);
 });
 
 const asking = (...people: string[]) => step({ asks: { type: 'user', people }, quorum: { type: 'all' } });

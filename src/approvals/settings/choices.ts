@@ -3,6 +3,7 @@ import { createCache } from '../../base/ledger/cache';
 import type { Clock, Store } from '../../base/ports';
 import { type Answer, answered } from '../../base/shared/answer';
 import { MINUTE_MS } from '../../base/shared/durations';
+import { unlessRefused } from '../../base/shared/errors';
 import { normalizeText, searchKey } from '../../base/shared/names';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../clients/atlassian/jira/jira';
@@ -57,11 +58,12 @@ export function createChoiceCalls({ store, clock, jira, fieldList, confluence, m
       run: async ({ query }): Promise<Answer<readonly NamedChoice[]>> => answered(await jira.findGroups(query)),
     }),
 
+    /** Empty if the admin can't open the space, which the form then says. */
     'choices/roles': call({
       access: 'admin',
       input: rolesInput,
       run: async ({ project }): Promise<Answer<readonly NamedChoice[]>> =>
-        answered(await jira.fetchProjectRoles(project)),
+        answered((await unlessRefused(jira.fetchProjectRoles(project))) ?? []),
     }),
 
     /** The fields that work items in `projects` can have. `withOthers` adds the rest, so that saved ones have a name. */
@@ -77,6 +79,7 @@ export function createChoiceCalls({ store, clock, jira, fieldList, confluence, m
               id,
               name,
               isOneLine,
+              isNumber: type === 'number' || undefined,
               isNumberOrDate: NUMBER_AND_DATE_TYPES.has(type) || undefined,
               isGroup: GROUP_TYPES.has(type) || undefined,
               people: PEOPLE_FIELD_TYPES.has(type),

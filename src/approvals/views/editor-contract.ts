@@ -183,6 +183,7 @@ export type FieldOption = NamedChoice & {
   people: boolean;
   isOneLine?: boolean;
   isNumberOrDate?: boolean;
+  isNumber?: boolean;
   isGroup?: boolean;
   uses: readonly FieldUse[];
 };

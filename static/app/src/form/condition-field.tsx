@@ -13,6 +13,7 @@ import {
   fieldsBesides,
   type GroupNode,
   isApprovalFact,
+  NO_NUMBER,
   type Node,
   nameOfFact,
   newCondition,
@@ -131,7 +132,16 @@ function Question({ node, place, onChange }: QuestionProps): ReactElement {
     value,
     onChange: setValue,
   });
-  const factField = <FactField part={toPart('fact', question.fact, (fact) => onChange(withFact(node, fact)))} />;
+  const fields = useFields().list;
+  const chooseFact = (fact: string): void =>
+    onChange(
+      withFact(
+        node,
+        fact,
+        fields.find(({ id }) => factOfField(id) === fact),
+      ),
+    );
+  const factField = <FactField part={toPart('fact', question.fact, chooseFact)} />;
   if (isApprovalFact(question.fact)) {
     return (
       <div className={styles.columns}>
@@ -169,8 +179,9 @@ function Question({ node, place, onChange }: QuestionProps): ReactElement {
           isList={false}
         />
       ) : null}
-      {question.op === 'at-least' || question.op === 'below' ? (
+      {'value' in question ? (
         <NumberField
+          empty={NO_NUMBER}
           part={toPart('value', question.value, (value) => onChange({ ...node, question: { ...question, value } }))}
           label={fieldTypeOf(question.fact.replace('field:', ''))?.format === 'seconds' ? texts.seconds : texts.number}
         />

@@ -69,6 +69,9 @@ export const newGroup = (fact?: string): GroupNode => ({
 });
 export const newCondition = (fact?: string): Condition => toCondition({ ...newGroup(fact), kind: 'all' });
 
+/** A number that has yet to be entered. The app refuses to save it. */
+export const NO_NUMBER = Number.NaN;
+
 export type Comparison = 'is' | 'is-not' | 'contains' | 'lacks' | 'exists' | 'is-missing' | 'at-least' | 'below';
 
 export function comparisonOf({ negated, question }: QuestionNode): Comparison | undefined {
@@ -105,17 +108,19 @@ export function withComparison(node: QuestionNode, comparison: Comparison): Ques
       return { ...node, negated: comparison === 'is-missing', question: { op: 'exists', fact } };
     case 'at-least':
     case 'below': {
-      const value = 'value' in question ? question.value : 0;
+      const value = 'value' in question ? question.value : NO_NUMBER;
       return { ...node, negated: false, question: { op: comparison, fact, value } };
     }
   }
 }
 
-/** Clears the values, because they belong to the old fact. */
-export function withFact(node: QuestionNode, fact: string): QuestionNode {
+/** Clears the values, because they belong to the old fact. A field that holds numbers starts with a limit. */
+export function withFact(node: QuestionNode, fact: string, { isNumber = false } = {}): QuestionNode {
   const { question } = node;
   if (question.fact === fact) return node;
   if (isApprovalFact(fact)) return { ...node, question: approvalQuestion(fact) };
+  if (isNumber && 'values' in question) return withComparison({ ...node, question: { ...question, fact } }, 'at-least');
+  if (!isNumber && 'value' in question && Number.isNaN(question.value)) return { ...node, question: newQuestion(fact).question };
   return { ...node, question: 'values' in question ? { op: question.op, fact, values: [] } : { ...question, fact } };
 }
 

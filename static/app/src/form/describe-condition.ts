@@ -46,9 +46,13 @@ function describeQuestion({ negated, question }: QuestionNode, fact: string, { q
       return texts.exists(fact, negated);
     case 'at-least':
     case 'below':
-      return texts[question.op](fact, negated, formatNumber(question.value, { maximumFractionDigits: 20 }));
+      return texts[question.op](fact, negated, numberWords(question.value));
   }
 }
+
+/** Without separators, as it has to be typed. */
+const numberWords = (value: number): string =>
+  Number.isNaN(value) ? '…' : formatNumber(value, { maximumFractionDigits: 20, useGrouping: false });
 
 const shortened = (values: readonly string[]): readonly string[] =>
   values.length > MAX_VALUES + 1 ? [...values.slice(0, MAX_VALUES), texts.others(values.length - MAX_VALUES)] : values;

@@ -76,11 +76,12 @@ export const TypeField = <T extends { type: string }>({ part, create, ...field }
   />
 );
 
-type NumberProps = Labels & { part: FormPart<number>; min?: number; unit?: string };
+type NumberProps = Labels & { part: FormPart<number>; min?: number; unit?: string; empty?: number };
 
-/** Shows 0 as an empty input, so that typing doesn't add to it. */
-export function NumberField({ part, min = 0, unit, ...field }: NumberProps): ReactElement {
-  const { problem, type, inputProps } = useTypedNumber(part.value, part.onChange, String(part.value || ''));
+/** Shows the number `empty` as an empty input, so that typing doesn't add to it. */
+export function NumberField({ part, min = 0, unit, empty = 0, ...field }: NumberProps): ReactElement {
+  const shown = Object.is(part.value, empty) ? '' : String(part.value);
+  const { problem, type, inputProps } = useTypedNumber(part.value, part.onChange, { shown, empty });
   return (
     <TextField
       {...field}
@@ -88,7 +89,7 @@ export function NumberField({ part, min = 0, unit, ...field }: NumberProps): Rea
       id={part.path}
       error={problem ?? bind(part).error}
       width={240}
-      placeholder={min > 0 ? undefined : '0'}
+      placeholder={min > 0 || empty !== 0 ? undefined : '0'}
       elemAfterInput={unit === undefined ? undefined : <span className={styles.unit}>{unit}</span>}
       onChange={type}
     />
@@ -272,6 +273,8 @@ export const PersonField = ({ part, ...field }: Labels & { part: FormPart<string
 );
 
 type TextsProps = Labels & {
+  /** What to show for a value that isn't among the options. */
+  labelOf?: (value: string) => string;
   part: FormPart<readonly string[]>;
   placeholder?: string;
   options?: readonly Option[];
@@ -285,6 +288,7 @@ export function TextsField({
   placeholder = texts.typingHint,
   options = [],
   isList = true,
+  labelOf = (value) => value,
   ...field
 }: TextsProps): ReactElement {
   const [typed, setTyped] = useState('');
@@ -307,7 +311,9 @@ export function TextsField({
           isInvalid={error !== undefined}
           placeholder={placeholder}
           options={options}
-          value={part.value.map((value) => options.find((option) => option.value === value) ?? { value, label: value })}
+          value={part.value.map(
+            (value) => options.find((option) => option.value === value) ?? { value, label: labelOf(value) },
+          )}
           inputValue={typed}
           onInputChange={(text, { action }) => (action === 'input-change' ? setTyped(text) : undefined)}
           onChange={(chosen) => {

@@ -53,7 +53,9 @@ export const definitionTexts = {
     /** Approvals that the admin can't open aren't counted, so 0 doesn't mean that there are none. */
     open(count: number, isCut: boolean): string {
       if (count === 0) return 'Any open approvals go on, and can still be decided.';
-      const counted = isCut ? `Its ${count} or more open approvals go` : plural(count, 'Its open approval goes', 'Its # open approvals go');
+      const counted = isCut
+        ? `Its ${count} or more open approvals go`
+        : plural(count, 'Its open approval goes', 'Its # open approvals go');
       return `${counted} on, and can still be decided.`;
     },
     noStarts: 'Until you restore it, nobody can request or restart it, and Baton doesn’t start or renew it.',
@@ -110,6 +112,10 @@ export const definitionTexts = {
     faults: (count: number) => plural(count, 'Fix # problem to save', 'Fix # problems to save'),
     blanks: 'Still to fill in',
     proposals: 'Check the amounts',
+    blocking: {
+      title: 'Block a workflow transition',
+      text: 'To make a transition wait for this approval, save the definition. Then open Jira’s workflow editor, add the rule “Approved in Baton” to the transition, and choose this definition.',
+    },
     editJson: 'Edit as JSON',
     json: 'Definition as JSON',
     brokenJson: 'Fix the problems above, or restore the last valid text.',
@@ -475,6 +481,8 @@ export const definitionTexts = {
     channel: (channel: string) => `Asked in ${channel}`,
     both: (channel: string) => `Asked directly and in ${channel}`,
     defaultChannel: 'the default channel',
+    inWorkspace: (where: string, workspace: string) => `${where} (${workspace})`,
+    unknownWorkspace: 'workspace not connected',
     transition: (status: string) => `move to ${status || '…'}`,
     via: (move: string, transition: string) => `${move} via ${transition}`,
     setField: (field: string) => `set ${field || '…'}`,

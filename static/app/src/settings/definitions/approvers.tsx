@@ -14,7 +14,7 @@ import { isOffered, offeredAmong } from './offered';
 import { OutsiderFields } from './outsiders';
 import { TableField } from './table/table-field';
 import { TableView } from './table/table-view';
-import { approverWords, listerFor } from './words';
+import { addressWords, approverWords, listerFor } from './words';
 
 const texts = definitionTexts.approvers;
 
@@ -111,6 +111,7 @@ function Details({ part, project, isAddress }: Props): ReactElement {
           label={texts.emails}
           placeholder={texts.emailExample}
           hint={texts.emailsHint}
+          labelOf={addressWords}
         />
       );
     case 'table':

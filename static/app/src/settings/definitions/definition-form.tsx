@@ -5,13 +5,14 @@ import { FACTS } from '../../form/condition';
 import { VocabularyContext } from '../../form/condition-field';
 import { bind } from '../../form/fields';
 import { type FormPart, member, type PartFaults } from '../../form/part';
-import { SourceContext, useSource } from '../../form/source';
+import { SourceContext, useIsForPages, useSource } from '../../form/source';
 import { type PeopleNames, usePeople } from '../../people/people';
 import { Sentence } from '../../sentence/sentence';
 import { OpeningContext, type SentenceSetting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
 import { spaceDefinitionTexts } from '../../texts/space-definitions';
 import { Loading } from '../../ui/feedback';
+import { Fold } from '../../ui/fold';
 import { useSettled } from '../../ui/settled';
 import { TextAreaField } from '../../ui/text-area-field';
 import { TextField } from '../../ui/text-field';
@@ -21,6 +22,7 @@ import { offeredAmong, onlyProductIn } from './offered';
 import { StartSentence } from './start-sentence';
 import { StepList } from './step-list';
 import { TermsSentence } from './terms-sentence';
+import { useWorkspaces } from './workspaces';
 
 const texts = definitionTexts.editor;
 const TEXT_FIELD_STYLE = { minHeight: 40, paddingTop: 9 };
@@ -43,9 +45,11 @@ export function DefinitionForm({ editor }: { editor: EditorState }): ReactElemen
 function Sentences({ editor }: { editor: EditorState }): ReactElement {
   const { form, setForm, dropProblem } = editor;
   const people = usePeople(peopleIn(form));
+  const isForPages = useIsForPages();
   const { deactivated = [] } = useSource();
+  const isLoading = [useFields(), people, useWorkspaces(form)].some((read) => read.isLoading);
   // An open form, such as for a new definition's name, doesn't wait.
-  const isReady = useSettled(true, (useFields().isLoading || people.isLoading) && editor.target === undefined);
+  const isReady = useSettled(true, isLoading && editor.target === undefined);
   if (!isReady) return <Loading what={texts.what} />;
 
   const faults = [...editor.faults, ...deactivatedFaults(form, deactivated, people)];
@@ -56,6 +60,11 @@ function Sentences({ editor }: { editor: EditorState }): ReactElement {
       <StartSentence part={part} />
       <StepList editor={editor} part={part} />
       <TermsSentence part={part} />
+      {isForPages ? null : (
+        <Fold title={texts.blocking.title}>
+          <p>{texts.blocking.text}</p>
+        </Fold>
+      )}
     </>
   );
 }

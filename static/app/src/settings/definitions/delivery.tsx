@@ -14,20 +14,27 @@ import { Answered } from '../../ui/feedback';
 import { SelectField } from '../../ui/field';
 import { DeliveryModeField } from '../slack-setup/behavior';
 import { FormChannelField } from '../slack-setup/channel-field';
-import { type DeliveryForm, newDelivery, withChannel, withMode, withWorkspace } from './form';
+import { type DeliveryForm, type Form, newDelivery, withChannel, withMode, withWorkspace } from './form';
 import { SpaceDeliveryFields } from './space-delivery';
 import { deliveryWords } from './words';
+import { useWorkspaces } from './workspaces';
 
 const texts = definitionTexts.delivery;
 
 /** Where approvers are asked in Slack. */
-export const deliveryOption = (part: FormPart<DeliveryForm | undefined>, label: string): OptionalSetting =>
-  optional(part, {
+export function useDeliveryOption(
+  part: FormPart<DeliveryForm | undefined>,
+  label: string,
+  form: Form,
+): OptionalSetting {
+  const workspaces = useWorkspaces(form).list;
+  return optional(part, {
     label,
     create: newDelivery,
-    words: deliveryWords,
+    words: (delivery) => deliveryWords(delivery, workspaces),
     form: (delivery) => <DeliveryFields part={delivery} />,
   });
+}
 
 function DeliveryFields({ part }: { part: FormPart<DeliveryForm> }): ReactElement {
   const isSite = useSource().api === 'definitions';

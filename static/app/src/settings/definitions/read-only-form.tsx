@@ -13,6 +13,7 @@ import { StartSentence } from './start-sentence';
 import { DefaultsLine, useStepDefaults } from './step-defaults';
 import { StepSentence } from './step-sentence';
 import { TermsSentence } from './terms-sentence';
+import { useWorkspaces } from './workspaces';
 
 /** A definition in the editor's sentences, without any controls. */
 export function ReadOnlyForm({ form }: { form: Form }): ReactElement {
@@ -26,7 +27,10 @@ export function ReadOnlyForm({ form }: { form: Form }): ReactElement {
 
 function ReadOnlySentences({ form }: { form: Form }): ReactElement {
   const people = usePeople(peopleIn(form));
-  const isReady = useSettled(true, useFields().isLoading || people.isLoading);
+  const isReady = useSettled(
+    true,
+    [useFields(), people, useWorkspaces(form)].some(({ isLoading }) => isLoading),
+  );
   const defaults = useStepDefaults(form);
   const part: FormPart<Form> = {
     path: '',

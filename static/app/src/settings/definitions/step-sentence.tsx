@@ -15,7 +15,7 @@ import { SegmentedField } from '../../ui/segmented-field';
 import { TextField } from '../../ui/text-field';
 import { useApproverSetting } from './approvers';
 import { deadlineOptions } from './deadline';
-import { deliveryOption } from './delivery';
+import { useDeliveryOption } from './delivery';
 import type { Form, StepForm } from './form';
 import { useManagerFaults } from './manager';
 import { offeredAmong } from './offered';
@@ -37,6 +37,7 @@ export function StepSentence({ part, index, form, defaults }: Props): ReactEleme
   const isVote = part.value.vote !== undefined;
   const allow = member(part, 'allow');
   const quorum = quorumSetting(part);
+  const delivery = useDeliveryOption(member(part, 'delivery'), texts.delivery, form);
   const parts = texts.sentence({
     // An imported first step can be wrongly set to run with another one.
     order: index > 0 || part.value.together ? orderSetting(member(part, 'together')) : undefined,
@@ -71,7 +72,7 @@ export function StepSentence({ part, index, form, defaults }: Props): ReactEleme
       changesOption(member(allow, 'requestChanges'), defaults.requestChanges && !isVote),
       flag(member(allow, 'abstain'), texts.abstain),
     ],
-    [voteOption(part), rejectionsOption(part), deliveryOption(member(part, 'delivery'), texts.delivery)],
+    [voteOption(part), rejectionsOption(part), delivery],
   ];
   // The quorum's form stays open when a choice takes its words out of the sentence.
   const others = [nameSetting(member(part, 'name')), quorum];

@@ -13,7 +13,7 @@ import { Sentence } from '../../sentence/sentence';
 import { flag, type OptionalSetting, optional, type SentenceSetting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
 import styles from './definitions.module.css';
-import { deliveryOption } from './delivery';
+import { useDeliveryOption } from './delivery';
 import { detailsSetting, namesOf } from './details';
 import { effectOptions } from './effects';
 import { type Form, newForm, type TermsForm } from './form';
@@ -42,6 +42,7 @@ export function TermsSentence({ part }: { part: FormPart<Form> }): ReactElement 
   const terms = member(part, 'terms');
   const changes = member(terms, 'changes');
   const source = useSource();
+  const delivery = useDeliveryOption(member(terms, 'delivery'), texts.delivery, part.value);
   const { ignoreMinorEdits, onChange } = changes.value;
   const parts = texts.sentence(
     detailsSetting(part, fields, source),
@@ -75,7 +76,7 @@ export function TermsSentence({ part }: { part: FormPart<Form> }): ReactElement 
     [rule],
     [...effectOptions(terms, 'onApproved', fields), ...effectOptions(terms, 'onRejected', fields), tellOption(terms)],
     [undoOption(member(terms, 'undoMinutes')), validityOption(member(terms, 'validity')), editRenewalOption(part)],
-    [calendar, deliveryOption(member(terms, 'delivery'), texts.delivery), inPortal],
+    [calendar, delivery, inPortal],
   ];
   return (
     <section className={styles.whole} aria-label={texts.title}>

@@ -4,7 +4,9 @@ import { formatMinutes } from '../../form/calendar-hours';
 import { nameOfFact, nameOfField } from '../../form/condition';
 import { capitalize, type FormLocation } from '../../form/part';
 import type { PeopleNames } from '../../people/people';
+import { isClosedAccount } from '../../people/person';
 import { definitionTexts } from '../../texts/definitions';
+import { peopleTexts } from '../../texts/people';
 import { dayOf } from './deadline-form';
 import {
   type Approvers,
@@ -16,6 +18,7 @@ import {
   type QuorumForm,
 } from './form';
 
+export type NamedWorkspace = { teamId: string; name: string };
 type NameOf = PeopleNames['nameOf'];
 
 const texts = definitionTexts.words;
@@ -48,7 +51,7 @@ export function flowWords({ flow }: Pick<DefinitionRow, 'flow'>, nameOf: NameOf,
 function deciderWords(asks: Approvers, quorum: QuorumForm, nameOf: NameOf): string {
   const everyone = approverWords(asks, nameOf);
   if (asks.type !== 'user' && asks.type !== 'external') return everyone;
-  const names = asks.type === 'user' ? asks.people.map(nameOf) : asks.emails;
+  const names = asks.type === 'user' ? asks.people.map(nameOf) : asks.emails.map(addressWords);
   const needed = fewestDeciders(quorum, names.length);
   if (needed >= names.length) return everyone;
   if (quorum.type === 'named' || quorum.type === 'any-of') return texts.someOf(everyone);
@@ -77,6 +80,9 @@ function fewestDeciders(quorum: QuorumForm, people: number): number {
 export const peopleInFlow = ({ flow }: DefinitionRow): readonly string[] =>
   flow.slice(0, MAX_LISTED_STEPS).flatMap(({ asks }) => (asks.type === 'user' ? asks.people.slice(0, MAX_NAMES) : []));
 
+/** Erasure leaves a pseudonym in place of an address. */
+export const addressWords = (email: string): string => (isClosedAccount(email) ? peopleTexts.former : email);
+
 export function approverWords(asks: Approvers, nameOf: NameOf, fields: FieldKinds = [], listOf = shortList): string {
   switch (asks.type) {
     case 'user':
@@ -90,7 +96,7 @@ export function approverWords(asks: Approvers, nameOf: NameOf, fields: FieldKind
     case 'space-permission':
       return texts.permission(definitionTexts.approvers.permissions[asks.permission]);
     case 'external':
-      return listOf(asks.emails) || texts.nobody;
+      return listOf(asks.emails.map(addressWords)) || texts.nobody;
     case 'table':
       return texts.table(asks.fact && nameOfFact(asks.fact, fields));
     case 'chosen':
@@ -133,8 +139,18 @@ export function durationWords(minutes: number, deadline: DeadlineForm, hoursMinu
 export const deadlineWords = (deadline: DeadlineForm, hoursMinutes: number): string =>
   texts.due(durationWords(deadline.dueInMinutes, deadline, hoursMinutes)) + texts.expiries[deadline.onExpiry];
 
-export const deliveryWords = ({ mode, channel }: DeliveryForm): string =>
-  mode === 'direct' ? texts.direct : texts[mode](channel === undefined ? texts.defaultChannel : `#${channel.name}`);
+/** Names the chosen workspace, unless it is the only one. `workspaces` is undefined until they are known. */
+export function deliveryWords(
+  { mode, channel, workspace }: DeliveryForm,
+  workspaces?: readonly NamedWorkspace[],
+): string {
+  const where =
+    mode === 'direct' ? texts.direct : texts[mode](channel === undefined ? texts.defaultChannel : `#${channel.name}`);
+  if (workspace === undefined || workspaces === undefined) return where;
+  const chosen = workspaces.find(({ teamId }) => teamId === workspace);
+  if (chosen === undefined) return texts.inWorkspace(where, texts.unknownWorkspace);
+  return workspaces.length === 1 ? where : texts.inWorkspace(where, chosen.name);
+}
 
 export function effectWords(effect: EffectForm, fields: readonly NamedChoice[]): string {
   switch (effect.type) {
