@@ -86,6 +86,7 @@ function outcomesOf(condition: Condition, subjects: Subjects): Outcomes {
     case 'contains':
     case 'exists':
     case 'at-least':
+    case 'above':
     case 'below':
       return outcomesOfFact(condition, subjects);
   }

@@ -17,7 +17,7 @@ const record = z.object({
   name,
   state: z.enum(['active', 'archived']),
   data: z.object({
-    v: z.literal([1, 2]),
+    v: z.literal([1, 2, 3]),
     id,
     owner: z.pipe(z.string(), z.transform(toAccountId)),
     startsSince,
@@ -50,7 +50,7 @@ export function toStored(definition: Definition, state: DefinitionState): Entity
     name,
     state,
     trigger,
-    data: { v: 2, id, owner, startsSince, formerStarts, space, ...details },
+    data: { v: 3, id, owner, startsSince, formerStarts, space, ...details },
   };
 }
 

@@ -43,7 +43,7 @@ const entrySchema = z.object({
 });
 const listSchema = z.object({
   version: z.number(),
-  data: z.object({ v: z.literal([1, 2]), entries: z.array(entrySchema) }),
+  data: z.object({ v: z.literal([1, 2, 3]), entries: z.array(entrySchema) }),
 });
 
 /**
@@ -180,7 +180,7 @@ function writesFor(mode: StartMode, { version, entries }: ScopeList): readonly E
   return [list, { ...summary.ref, value: toSummaryValue({ version: version + 1, entries }) }];
 }
 
-const toValue = ({ version, entries }: ScopeList) => ({ version, data: { v: 2, entries } });
+const toValue = ({ version, entries }: ScopeList) => ({ version, data: { v: 3, entries } });
 
 const toSummaryValue = ({ version, entries }: ScopeList) => ({
   version,

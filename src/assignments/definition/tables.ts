@@ -44,7 +44,7 @@ const tableVersion = z.object({
   savedBy: routedSpace.shape.savedBy,
   table: tableDraft,
 });
-const versionRow = z.object({ data: z.object({ v: z.literal([1, 2]), ...tableVersion.shape }) });
+const versionRow = z.object({ data: z.object({ v: z.literal([1, 2, 3]), ...tableVersion.shape }) });
 
 export type TableVersion = DeepReadonly<z.output<typeof tableVersion>>;
 export type TableRefusal =
@@ -326,7 +326,7 @@ const versionRef = (projectId: string, version: number): Required<StoreRef> => (
 
 const toVersionWrite = (space: string, saved: TableVersion): EntityWrite => ({
   ...versionRef(space, saved.version),
-  value: { version: RULES_ROW_VERSION, state: 'version', space, savedAt: saved.savedAt, data: { v: 2, ...saved } },
+  value: { version: RULES_ROW_VERSION, state: 'version', space, savedAt: saved.savedAt, data: { v: 3, ...saved } },
 });
 
 const withPoolUses = (catalog: RoutingCatalog, space: string, usedPools: readonly string[]): RoutingCatalog => ({

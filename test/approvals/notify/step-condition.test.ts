@@ -13,6 +13,7 @@ const LEGAL: Condition = { op: 'is', fact: 'label', values: ['legal', 'gdpr'] };
 
 it.each<[Condition, string]>([
   [LARGE, 'Amount is at least 5,000'],
+  [{ ...LARGE, op: 'above' }, 'Amount is above 5,000'],
   [{ op: 'not', of: { op: 'exists', fact: 'field:amount' } }, 'Amount is empty'],
   [{ op: 'not', of: { op: 'any', of: [LARGE, LEGAL] } }, 'Amount isn’t at least 5,000 and Label isn’t legal or gdpr'],
   [

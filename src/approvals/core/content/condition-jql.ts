@@ -68,12 +68,13 @@ function clauseOf(condition: Condition, factClause: (condition: FactCondition) =
     case 'contains':
     case 'exists':
     case 'at-least':
+    case 'above':
     case 'below':
       return factClause(condition);
   }
 }
 
-const OPERATORS = { 'at-least': '>=', below: '<' };
+const OPERATORS = { 'at-least': '>=', above: '>', below: '<' };
 
 function factJql(condition: FactCondition, precision: Precision): Jql {
   const field = fieldOf(condition.fact) ?? condition.fact;
@@ -91,6 +92,7 @@ function factJql(condition: FactCondition, precision: Precision): Jql {
       // Labels are free text, so there is no missing option for Jira to refuse.
       return precision === 'strict' || field === 'labels' ? oneOf(name, valuesOf(condition)) : exists;
     case 'at-least':
+    case 'above':
     case 'below':
       // None of the built-in fields that `jqlNameOf` knows holds a number.
       if (precision === 'lenient' || !isCustomField(field)) return exists;

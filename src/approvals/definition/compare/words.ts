@@ -78,6 +78,8 @@ function comparisonWords(comparison: FactCondition, isNegated: boolean): Words {
       return [...fact, isNegated ? ' has no value' : ' has a value'];
     case 'at-least':
       return [...fact, is, `at least ${numberText(comparison.value)}`];
+    case 'above':
+      return [...fact, is, `above ${numberText(comparison.value)}`];
     case 'below':
       return [...fact, is, `below ${numberText(comparison.value)}`];
   }

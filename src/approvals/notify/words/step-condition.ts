@@ -76,6 +76,8 @@ function testText(condition: FactCondition, isNegated: boolean): string {
       return isNegated ? 'is empty' : 'isn’t empty';
     case 'at-least':
       return `${is} at least ${format(condition.value)}`;
+    case 'above':
+      return `${is} above ${format(condition.value)}`;
     case 'below':
       return `${is} below ${format(condition.value)}`;
   }

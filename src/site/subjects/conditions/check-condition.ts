@@ -78,6 +78,7 @@ function checkComparison(field: string, question: Question): DefinitionFaults {
     case 'exists':
       return [];
     case 'at-least':
+    case 'above':
     case 'below':
       return faultIf(!Number.isFinite(question.value), `${field}.value`, 'must be a number');
   }

@@ -19,7 +19,7 @@ const questions = () =>
     z.strictObject({ op: z.literal('is'), fact: text, ...namedValues }),
     z.strictObject({ op: z.literal('contains'), fact: text, values: z.array(text) }),
     z.strictObject({ op: z.literal('exists'), fact: text }),
-    z.strictObject({ op: z.enum(['at-least', 'below']), fact: text, value: z.number('must be a number') }),
+    z.strictObject({ op: z.enum(['at-least', 'above', 'below']), fact: text, value: z.number('must be a number') }),
   ] as const;
 export const MAX_DEPTH = 5;
 const nestedTooDeep = z.custom<Condition>(() => false, `must be nested at most ${MAX_DEPTH} deep`);

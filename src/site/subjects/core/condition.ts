@@ -32,7 +32,7 @@ export type Condition =
   /** True if any value of the fact has one of `values` in it, ignoring case and width. */
   | { readonly op: 'contains'; readonly fact: string; readonly values: readonly string[] }
   | { readonly op: 'exists'; readonly fact: string }
-  | { readonly op: 'at-least' | 'below'; readonly fact: string; readonly value: number };
+  | { readonly op: 'at-least' | 'above' | 'below'; readonly fact: string; readonly value: number };
 
 type KeyOf = (text: string) => string;
 
@@ -172,6 +172,8 @@ function compileComparison(condition: FactCondition, keyOf: KeyOf = textKey): (r
       return (read) => read(condition.fact).length > 0;
     case 'at-least':
       return (read) => numbersIn(read(condition.fact)).some((number) => number >= condition.value);
+    case 'above':
+      return (read) => numbersIn(read(condition.fact)).some((number) => number > condition.value);
     case 'below':
       return (read) => numbersIn(read(condition.fact)).some((number) => number < condition.value);
   }

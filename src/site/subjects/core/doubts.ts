@@ -93,6 +93,7 @@ function unfilledFacts(condition: Condition, facts: SubjectFacts, names: KnownFi
 function comparesQuantity({ op, fact }: FactCondition, facts: SubjectFacts): boolean {
   switch (op) {
     case 'at-least':
+    case 'above':
     case 'below':
       return true;
     case 'is':

@@ -43,6 +43,7 @@ export function mayAffect(edit: Edit, condition: Condition): boolean {
     case 'contains':
     case 'exists':
     case 'at-least':
+    case 'above':
     case 'below':
       return mayChange(edit, fieldsReadBy(condition));
   }

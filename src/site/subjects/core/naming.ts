@@ -73,6 +73,7 @@ export const mapConditionIds: MapIds<Condition> = (condition, toIds, toSpaces, t
     case 'contains':
     case 'exists':
     case 'at-least':
+    case 'above':
     case 'below':
       return condition;
   }

@@ -83,7 +83,10 @@ function areNumbersSatisfiable(literals: readonly Literal[]): boolean {
   // A fact without a number fails every comparison.
   if (!bounds.some(({ isTrue }) => isTrue)) return true;
   // "Not below 5" is a lower bound too, and "not at least 5" an upper one.
-  const lower = bounds.filter(({ op, isTrue }) => (op === 'at-least') === isTrue);
+  const lower = bounds.filter(({ op, isTrue }) => (op === 'below') !== isTrue);
   const upper = bounds.filter(({ op, isTrue }) => (op === 'below') === isTrue);
-  return Math.max(...lower.map(({ value }) => value)) < Math.min(...upper.map(({ value }) => value));
+  // A number can meet two equal bounds only if both include it: "at least 5" and "not above 5".
+  return lower.every((from) =>
+    upper.every((to) => from.value < to.value || (from.value === to.value && from.op !== 'above' && to.op === 'above')),
+  );
 }

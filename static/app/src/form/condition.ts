@@ -33,6 +33,7 @@ function toNode(condition: Condition, path: string, negated: boolean): Node {
     case 'contains':
     case 'exists':
     case 'at-least':
+    case 'above':
     case 'below':
       return { type: 'question', negated, path, question: condition };
   }
@@ -72,7 +73,8 @@ export const newCondition = (fact?: string): Condition => toCondition({ ...newGr
 /** A number that has yet to be entered. The app refuses to save it. */
 export const NO_NUMBER = Number.NaN;
 
-export type Comparison = 'is' | 'is-not' | 'contains' | 'lacks' | 'exists' | 'is-missing' | 'at-least' | 'below';
+export type Comparison =
+  'is' | 'is-not' | 'contains' | 'lacks' | 'exists' | 'is-missing' | 'at-least' | 'above' | 'below';
 
 export function comparisonOf({ negated, question }: QuestionNode): Comparison | undefined {
   switch (question.op) {
@@ -83,6 +85,7 @@ export function comparisonOf({ negated, question }: QuestionNode): Comparison | 
     case 'exists':
       return negated ? 'is-missing' : 'exists';
     case 'at-least':
+    case 'above':
     case 'below':
       // “Not below” differs from “at least”, because a fact without a number is neither below nor at least any value.
       return negated ? undefined : question.op;
@@ -107,6 +110,7 @@ export function withComparison(node: QuestionNode, comparison: Comparison): Ques
     case 'is-missing':
       return { ...node, negated: comparison === 'is-missing', question: { op: 'exists', fact } };
     case 'at-least':
+    case 'above':
     case 'below': {
       const value = 'value' in question ? question.value : NO_NUMBER;
       return { ...node, negated: false, question: { op: comparison, fact, value } };
@@ -120,7 +124,8 @@ export function withFact(node: QuestionNode, fact: string, { isNumber = false } 
   if (question.fact === fact) return node;
   if (isApprovalFact(fact)) return { ...node, question: approvalQuestion(fact) };
   if (isNumber && 'values' in question) return withComparison({ ...node, question: { ...question, fact } }, 'at-least');
-  if (!isNumber && 'value' in question && Number.isNaN(question.value)) return { ...node, question: newQuestion(fact).question };
+  if (!isNumber && 'value' in question && Number.isNaN(question.value))
+    return { ...node, question: newQuestion(fact).question };
   return { ...node, question: 'values' in question ? { op: question.op, fact, values: [] } : { ...question, fact } };
 }
 

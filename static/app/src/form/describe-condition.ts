@@ -45,6 +45,7 @@ function describeQuestion({ negated, question }: QuestionNode, fact: string, { q
     case 'exists':
       return texts.exists(fact, negated);
     case 'at-least':
+    case 'above':
     case 'below':
       return texts[question.op](fact, negated, numberWords(question.value));
   }

@@ -104,6 +104,7 @@ export const formTexts = {
       exists: 'has a value',
       'is-missing': 'has no value',
       'at-least': 'is at least',
+      above: 'is above',
       below: 'is below',
     },
     facts: {
@@ -127,6 +128,7 @@ export const formTexts = {
     approved: (name: string, isNot: boolean) => `${name} ${isNot ? 'isn’t' : 'is'} approved`,
     exists: (fact: string, isNot: boolean) => `${fact} has ${isNot ? 'no' : 'a'} value`,
     'at-least': (fact: string, isNot: boolean, value: string) => `${fact} ${isNot ? 'is not' : 'is'} at least ${value}`,
+    above: (fact: string, isNot: boolean, value: string) => `${fact} ${isNot ? 'is not' : 'is'} above ${value}`,
     below: (fact: string, isNot: boolean, value: string) => `${fact} ${isNot ? 'is not' : 'is'} below ${value}`,
     either: (values: readonly string[]) => list(values, { conjunction: 'or' }),
     others: (count: number) => `${count} others`,

@@ -19,6 +19,7 @@ const is = (fact: string, ...values: readonly string[]): Condition => ({ op: 'is
 const contains = (fact: string, ...values: readonly string[]): Condition => ({ op: 'contains', fact, values });
 const exists = (fact: string): Condition => ({ op: 'exists', fact });
 const atLeast = (fact: string, value: number): Condition => ({ op: 'at-least', fact, value });
+const above = (fact: string, value: number): Condition => ({ op: 'above', fact, value });
 const below = (fact: string, value: number): Condition => ({ op: 'below', fact, value });
 const all = (...of: readonly Condition[]): Condition => ({ op: 'all', of });
 const any = (...of: readonly Condition[]): Condition => ({ op: 'any', of });
@@ -60,6 +61,9 @@ describe('a condition', () => {
     ['with "at-least" is false for a missing fact', atLeast('space', -1), false],
     ['with "at-least" is false for infinity', atLeast('field:customfield_3', 1), false],
     ['with "at-least" does not treat a blank as zero', atLeast('priority', 0), false],
+    ['with "above" is true for a larger number', above('field:customfield_1', 98.5), true],
+    ['with "above" is false for an equal number', above('field:customfield_1', 99), false],
+    ['with "above" does not treat a blank as zero', above('priority', -1), false],
     ['with "below" is true for a smaller number', below('field:customfield_2', 0), true],
     ['with "below" is false for an equal number', below('field:customfield_1', 12.5), false],
     ['with "below" is false for a non-numeric fact', below('type', 1), false],
