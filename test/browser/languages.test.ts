@@ -31,7 +31,7 @@ it.each(['de-DE', 'en-US'])('saves only an amount that can be read in one way, i
   await number.fill('');
   await page.getByRole('button', { name: /Amount is at least …/ }).waitFor();
   await activate('Save');
-  await page.getByText('This must be a number.').waitFor();
+  await page.getByText('This must be a number.', { exact: true }).waitFor();
   await number.fill('1500.50');
   await page.getByText('An empty Amount doesn’t skip this step.').waitFor();
   await activate('Save');

@@ -324,9 +324,10 @@ describe('a change during a save', () => {
 
 describe('a menu whose action makes a call', () => {
   it.each([
-    ['Pause', 'automation/webhooks', 'webhooks/list'],
-    ['Restore', 'approvals', 'definitions/list'],
-  ])('looks busy after %s, until the result shows', async (action, route, reload) => {
+    ['Pause', 'automation/webhooks', 'webhooks/list', 1],
+    // Both the active and the archived definitions are read again.
+    ['Restore', 'approvals', 'definitions/list', 2],
+  ])('looks busy after %s, until the result shows', async (action, route, reload, reads) => {
     await addWebhook(company, { events: ['approval.started'] });
     await company.admin('definitions/archive', {
       id: await company.define('Deploys', [step(['ben'])]),
@@ -340,7 +341,7 @@ describe('a menu whose action makes a call', () => {
     const busy = button(page, 'More actions for Deploys').and(page.locator('[aria-busy="true"]'));
 
     await pickInMenu(page, 'Deploys', action);
-    await expect.poll(read.count).toBe(1);
+    await expect.poll(read.count).toBe(reads);
 
     expect(await busy.count()).toBe(1);
     read.release();
