@@ -1,7 +1,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { PEOPLE, storyOf, TEAM } from '../support/story';
-import { activate, pressOn } from './keys';
+import { activate, pickInMenu, pressOn } from './keys';
 import { addressOf, focusOn, holdCall, pageForEach } from './page';
 import { shownByPoll } from './polls';
 
@@ -64,6 +64,15 @@ it('creates the Slack app and connects a second workspace, even if the page is r
   await retail.getByText('Baton found you in Slack.').waitFor();
 });
 
+it('counts the open requests before a workspace is removed', async () => {
+  await storyOf(opened.sandbox).start('Release approval');
+  const page = await openTab('Slack and email');
+
+  await pickInMenu(page, 'Lighthouse', 'Remove');
+
+  await page.getByText(/\d (request or offer is|requests and offers are) open there/).waitFor();
+});
+
 it('asks for the bot token in a revoked workspace’s card if no credentials are stored', async () => {
   const { sandbox } = opened;
   sandbox.slack.revoke(TEAM);
@@ -124,14 +133,12 @@ it('requires a default channel before channel delivery can be saved, and tests S
 
   await form.getByLabel('Action buttons').uncheck();
   await form.getByRole('radio', { name: 'Both' }).check();
-  const saveButtons = form.getByRole('button', { name: 'Save' });
-  await saveButtons.first().click();
-  await form.getByRole('alert').getByText('Choose a default channel', { exact: false }).waitFor();
+  const needsChannel = form.getByText('Choose a default channel');
+  await needsChannel.waitFor();
   await chooseChannel(form, 'Default channel', 'releases');
-  await page.getByText('Default channel saved').waitFor();
-  await saveButtons.first().click();
   await page.getByText('Delivery mode saved').waitFor();
-  await saveButtons.last().click();
+  await expect.poll(() => needsChannel.count()).toBe(0);
+  await form.getByRole('button', { name: 'Save' }).click();
   await page.getByText('Message settings saved').waitFor();
 
   await lighthouse.getByRole('button', { name: 'Send a test message' }).click();

@@ -80,6 +80,9 @@ export const queries: QueryClient = new QueryClient({
 });
 queries.setQueryDefaults([WORKSPACES.call], { staleTime: WORKSPACES.cachedMs });
 
+/** For a page that judges whether Slack works, which can change without any write from here. */
+export const UNCACHED = { staleTime: 0 } as const;
+
 /** Runs a one-off read, such as a search, without caching its result. */
 export const load = <T>(queryKey: readonly unknown[], queryFn: () => Promise<T>): Promise<T> =>
   queries.fetchQuery({ queryKey, queryFn, gcTime: 0 });

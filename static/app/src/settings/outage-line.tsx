@@ -1,8 +1,9 @@
 import InformationIcon from '@atlaskit/icon/core/status-information';
 import WarningIcon from '@atlaskit/icon/core/status-warning';
 import { useQuery } from '@tanstack/react-query';
-import type { ReactElement } from 'react';
-import { query } from '../api';
+import { type ReactElement, useEffect } from 'react';
+import type { Answer, SlackView } from '../../../../src/app/contract';
+import { outdate, queries, query } from '../api';
 import styles from '../frame/frame.module.css';
 import { useNavigation } from '../frame/navigation';
 import { settingsTexts as texts } from '../texts/settings';
@@ -21,6 +22,10 @@ function Outage({ route }: { route: string }): ReactElement | null {
   useRefreshWhile(isDisrupted(data), ['health/services']);
   const services = data?.ok ? data.value : [];
   const lacksSlack = services.some(({ service, state }) => service === 'slack' && state === 'not-set-up');
+  // The page below may still show a workspace as connected.
+  useEffect(() => {
+    if (lacksSlack && isShownAsConnected()) void outdate(['slack/get']);
+  }, [lacksSlack]);
 
   // This comes first, because a message that waits doesn't arrive by email either.
   const [product, otherProduct] = services[0]?.waitsFor ?? [];
@@ -35,6 +40,11 @@ function Outage({ route }: { route: string }): ReactElement | null {
     );
   }
   return lacksSlack && route !== 'get-started' && route !== 'slack' ? <NoSlackLine /> : null;
+}
+
+function isShownAsConnected(): boolean {
+  const slack = queries.getQueryData<Answer<SlackView>>(query('slack/get').queryKey);
+  return slack?.ok === true && slack.value.connections.some(({ state }) => state === 'healthy');
 }
 
 /** No workspace works. One that is still listed has lost its access, which takes another repair than a first setup. */

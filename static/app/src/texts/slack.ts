@@ -101,6 +101,8 @@ export const slackTexts = {
     channelIn: (workspace: string) => `Default channel in ${workspace}`,
     channelHint:
       'Requests for a channel go here, unless their definition names another. Everyone in it can read their titles. If a member with an account can’t open a space, its approvers get direct messages. Saves at once.',
+    inShadow:
+      'This channel is in shadow mode: Baton posts nothing there, and approvers get direct messages. Turn it on under Site settings, in Switches.',
     channelSaved: 'Default channel saved',
     rename: 'Rename',
     renameOf: (name: string) => `Rename ${name}`,
@@ -160,6 +162,7 @@ export const slackTexts = {
       both: { label: 'Both', about: 'Notifies each approver twice.' },
     },
     notYetSaved: 'Not saved yet.',
+    needsChannel: 'Not saved yet. Choose a default channel for the default workspace.',
     modeSaved: 'Delivery mode saved',
     unsaved: 'Not saved yet. Existing messages update the next time they change.',
     saved: 'Message settings saved',

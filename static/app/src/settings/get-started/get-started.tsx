@@ -1,9 +1,10 @@
 import Button from '@atlaskit/button/new';
 import ExternalIcon from '@atlaskit/icon/core/link-external';
 import SectionMessage from '@atlaskit/section-message';
+import { useQuery } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import { CONNECT_CONFLUENCE } from '../../../../../src/base/shared/known-states';
-import { openTab, outdate, useAnswer, useChange } from '../../api';
+import { openTab, outdate, query, UNCACHED, useAnswer, useChange } from '../../api';
 import { AppLink } from '../../frame/app-link';
 import { to } from '../../frame/destinations';
 import { PageHeading } from '../../frame/page-heading';
@@ -24,7 +25,7 @@ const EVENT_WAIT_MS = 15_000;
 export function GetStarted(): ReactElement {
   const [isByHand, setByHand] = useState(false);
   const reads = [
-    useAnswer('slack/get'),
+    useQuery({ ...query('slack/get'), ...UNCACHED }),
     useAnswer('setup/get'),
     useAnswer('definitions/list', {}),
     useAnswer('direct/get'),

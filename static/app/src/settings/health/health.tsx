@@ -11,7 +11,7 @@ import type {
   ServiceView,
 } from '../../../../../src/app/contract';
 import { productDownIn } from '../../../../../src/base/shared/known-states';
-import type { CallName, CallValue } from '../../api';
+import { type CallName, type CallValue, UNCACHED } from '../../api';
 import { HeadingActions } from '../../frame/page-heading';
 import { inactiveAmong, usePeople } from '../../people/people';
 import { RARELY_RELOADED } from '../../polling/polled';
@@ -30,7 +30,7 @@ import { isDisrupted, useRefreshWhile } from '../refresh';
 import type { AttentionItem } from './attention-item';
 import { RECENT_MS, toItems } from './attention-items';
 import { AttentionList, WaitingList } from './attention-list';
-import { askBatched, useBatched } from './batched';
+import { askBatched, batchedQuery, useBatched } from './batched';
 import { Calls } from './calls';
 import { Corrected } from './corrected';
 import { Figures } from './figures';
@@ -84,7 +84,8 @@ function Overview({ probed }: { probed: ProductsQuery }): ReactElement {
   );
   const people = useQuery({ queryKey: ['people/attention'], queryFn: loadPeopleAttention, ...RARELY_RELOADED });
   const dead = useBatched('notifications/list', { status: 'dead' });
-  const [slack, mail, api] = [useBatched('slack/get'), useBatched('mail/get'), useBatched('api/get')];
+  const slack = useQuery({ ...batchedQuery('slack/get'), ...UNCACHED });
+  const [mail, api] = [useBatched('mail/get'), useBatched('api/get')];
   const mechanism = useBatched('mechanism/get');
   const inUse = useBatched('slack/channels-in-use');
   const closedSpaces = useBatched('definitions/closed-spaces');

@@ -2,7 +2,7 @@ import Button from '@atlaskit/button/new';
 import Checkbox from '@atlaskit/checkbox';
 import { type FormEvent, type ReactNode, useId, useState } from 'react';
 import type { SlackSettings, SlackView } from '../../../../../src/app/contract';
-import { useSlackChange } from '../../api';
+import { useChange, useSlackChange } from '../../api';
 import { changedMembers } from '../../form/changed';
 import { useUnsaved } from '../../frame/navigation';
 import { slackTexts } from '../../texts/slack';
@@ -34,10 +34,9 @@ const showsOtherNote = (key: SwitchKey, { actionButtons, titlesOnly }: SlackSett
  * workspace, so that Titles only can hold from the first message.
  */
 export function Behavior({ slack: { settings, connections } }: { slack: SlackView }) {
-  const switches = useSettingsForm(settings, texts.saved);
-  const mode = useSettingsForm(settings, texts.modeSaved);
-  useUnsaved(switches.isUnsaved || mode.isUnsaved);
-  const { delivery } = mode.draft;
+  const switches = useSettingsForm(settings);
+  const mode = useMode(settings.delivery);
+  useUnsaved(switches.isUnsaved);
   const hasWorkspace = connections.length > 0;
 
   return (
@@ -47,29 +46,14 @@ export function Behavior({ slack: { settings, connections } }: { slack: SlackVie
           <h2>{texts.delivery}</h2>
           <div className={styles.delivery}>
             <Mechanism />
-            <form className="field" onSubmit={mode.send} aria-label={texts.mode}>
-              <span className="label" aria-hidden>
-                {texts.mode}
-              </span>
-              <p aria-live="polite">
-                <SteadyText text={effectOf(delivery)} alternatives={MODES.map(({ value }) => effectOf(value))} />
-              </p>
-              <div>
-                <SegmentedField
-                  label={texts.mode}
-                  isLabelHidden
-                  error={refusalAt(mode.save.data, 'delivery')}
-                  options={MODES}
-                  value={delivery}
-                  onChange={(chosen) => mode.edit({ delivery: chosen })}
-                />
-                <div className={styles.saveRoom}>
-                  <SaveLine form={mode} isPrimary={!switches.isUnsaved} note={texts.notYetSaved} />
-                </div>
-              </div>
-            </form>
+            <ModeField mode={mode} />
             {connections.map((each) => (
-              <DefaultChannel key={each.teamId} connection={each} isOnly={connections.length === 1} />
+              <DefaultChannel
+                key={each.teamId}
+                connection={each}
+                isOnly={connections.length === 1}
+                onChosen={mode.saveAgain}
+              />
             ))}
           </div>
         </section>
@@ -107,10 +91,47 @@ export function Behavior({ slack: { settings, connections } }: { slack: SlackVie
   );
 }
 
+/** Saves the mode at once, like the channel below it. A mode that needs a channel stays chosen, and is saved with one. */
+function useMode(saved: Mode) {
+  const save = useChange('slack/save-settings', { done: texts.modeSaved, updates: 'slack/get', isInOrder: true });
+  const needsChannel = refusalAt(save.data, 'delivery') !== undefined;
+  const chosen = (save.variables as Partial<SlackSettings> | undefined)?.delivery ?? saved;
+  return {
+    save,
+    needsChannel,
+    value: save.isPending || needsChannel ? chosen : saved,
+    saveAgain(): void {
+      if (needsChannel) save.repeat();
+    },
+  };
+}
+
+const ModeField = ({ mode: { save, needsChannel, value } }: { mode: ReturnType<typeof useMode> }): ReactNode => (
+  <div className="field">
+    <span className="label" aria-hidden>
+      {texts.mode}
+    </span>
+    <p aria-live="polite">
+      <SteadyText text={effectOf(value)} alternatives={MODES.map((each) => effectOf(each.value))} />
+    </p>
+    <SegmentedField
+      label={texts.mode}
+      isLabelHidden
+      options={MODES}
+      value={value}
+      onChange={(delivery) => save.mutate({ delivery })}
+    />
+    <p className="error" aria-live="assertive">
+      <SteadyText text={needsChannel ? texts.needsChannel : ''} alternatives={[texts.needsChannel]} />
+    </p>
+    <Outcome change={save} what={texts.notSaved} inputs={['delivery']} />
+  </div>
+);
+
 /** Holds only the admin's own edits, so that the other settings follow what a colleague saves. */
-function useSettingsForm(settings: SlackSettings, done: string) {
+function useSettingsForm(settings: SlackSettings) {
   const [edits, setEdits] = useState<Partial<SlackSettings>>({});
-  const save = useSlackChange('slack/save-settings', done);
+  const save = useSlackChange('slack/save-settings', texts.saved);
   const changed = changedMembers(settings, edits);
   // Once an edit is stored, it is no longer the admin's own, unless it undoes a save whose outcome isn't known yet.
   const sinceSave = save.isPending || save.isError ? changedMembers(save.variables as typeof edits, edits) : {};
@@ -134,7 +155,7 @@ type SaveLineProps = { form: ReturnType<typeof useSettingsForm>; isPrimary: bool
 const SaveLine = ({ form: { isUnsaved, save }, isPrimary, note }: SaveLineProps): ReactNode =>
   isUnsaved && (
     <div className={styles.save}>
-      <Outcome change={save} what={texts.notSaved} inputs={['delivery']} />
+      <Outcome change={save} what={texts.notSaved} />
       <div className={styles.line}>
         <Button type="submit" appearance={isPrimary ? 'primary' : 'default'} isLoading={save.isPending}>
           {slackTexts.save}

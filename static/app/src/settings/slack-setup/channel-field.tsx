@@ -12,12 +12,15 @@ import { Outcome } from '../../ui/feedback';
 import { refusalAt } from '../../ui/refusals';
 
 /** A channel picker that asks the admin to confirm a channel the first time it is chosen. */
-function ChannelField({ teamId, onChange, ...picker }: ChannelPickerProps): ReactElement {
+function ChannelField({ teamId, onChange, hint, ...picker }: ChannelPickerProps): ReactElement {
   const [unconfirmed, setUnconfirmed] = useState<PickedChannel>();
   const { data: inUse } = useAnswer('slack/channels-in-use');
+  const findInUse = (channel: PickedChannel | undefined) =>
+    inUse?.ok ? inUse.value.find((each) => each.teamId === teamId && each.id === channel?.id) : undefined;
+  const shadowNote = findInUse(picker.chosen)?.isShadow ? slackTexts.workspaces.inShadow : undefined;
 
   function choose(channel: PickedChannel | undefined): void {
-    const known = inUse?.ok ? inUse.value.find((each) => each.teamId === teamId && each.id === channel?.id) : undefined;
+    const known = findInUse(channel);
     if (channel === undefined || ((known?.isConfirmed || known?.isShadow) && !channel.isShared))
       onChange(channel && { id: channel.id, name: channel.name });
     else setUnconfirmed(channel);
@@ -25,7 +28,7 @@ function ChannelField({ teamId, onChange, ...picker }: ChannelPickerProps): Reac
 
   return (
     <>
-      <ChannelPicker {...picker} teamId={teamId} onChange={choose} />
+      <ChannelPicker {...picker} teamId={teamId} hint={shadowNote ?? hint} onChange={choose} />
       {unconfirmed === undefined ? null : (
         <ConfirmChannel
           teamId={teamId}
@@ -89,9 +92,11 @@ export function FormChannelField({ at, onChange, ...field }: FormChannelProps): 
 export function DefaultChannel({
   connection: { teamId, name, defaultChannel },
   isOnly,
+  onChosen,
 }: {
   connection: ConnectionView;
   isOnly: boolean;
+  onChosen: () => void;
 }): ReactElement {
   const texts = slackTexts.workspaces;
   const change = useSlackChange('slack/set-channel', texts.channelSaved);
@@ -104,7 +109,9 @@ export function DefaultChannel({
         error={refusalAt(change.data, 'channel')}
         isBusy={change.isPending}
         chosen={defaultChannel}
-        onChange={(channel) => change.mutate({ teamId, channel: channel?.id ?? null })}
+        onChange={(channel) =>
+          change.mutate({ teamId, channel: channel?.id ?? null }, whenAccepted(channel && onChosen))
+        }
       />
       <Outcome change={change} what={texts.notChanged} inputs={['channel']} />
     </div>
