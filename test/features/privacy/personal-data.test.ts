@@ -228,7 +228,7 @@ it.each(['comment', 'reason'])('erases the %s and the Slack user of a pending or
     submitted: [click, clickBy(ACTIVE)],
     owed: [{ event: { type: 'command.refused', by: click.by, command: 'decide', submission: click } }],
   });
-  const erased = { id: toClickId('T1', 'U1', '7'), by: CODE, command: { [member]: '[Erased with the account]' } };
+  const erased = { id: 'slack:T1:former:7', by: CODE, command: { [member]: '[Erased with the account]' } };
 
   expect(withCodes(recordWith(clickBy(CLOSED)), { [CLOSED]: CODE })).toEqual(recordWith(erased));
 });

@@ -1,5 +1,4 @@
 import { toFormerId } from '../../../base/shared/brand';
-import { withoutSlackUser } from '../../../messaging/bridge/requests/click-id';
 import { addressOf, hasAddress, withAddressCodes } from './addresses';
 import { authorOf, textsIn, withoutTexts } from './texts';
 
@@ -57,11 +56,12 @@ export const textsByClosedAccounts = (event: unknown, codes: Codes): readonly st
 
 /**
  * Erases what a closed account wrote. A stored click has its text in `command`, and the author's Slack user in
- * `answerTo`. If an earlier version stored the click, its ID has the Slack user too.
+ * `answerTo`. If an earlier version stored the click, its ID has the Slack user too. `eraseClickSenders` hashes
+ * the rest of that ID once the click has been handled.
  */
 function withoutAuthoredTexts(value: unknown, codes: Codes): unknown {
   if (!isByClosedAccount(value, codes)) return value;
   const members = Object(value);
-  const id = members.answerTo ? withoutSlackUser(String(members.id)) : members.id;
+  const id = members.answerTo ? String(members.id).replaceAll(members.answerTo.user, 'former') : members.id;
   return withoutTexts({ ...members, id, command: withoutTexts(members.command), answerTo: undefined });
 }
