@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import type { Clock, Log, Store } from '../ports';
+import type { Clock, Log, Store, Wait } from '../ports';
 import type { Instant } from '../shared/brand';
 import { ConflictError, describeError } from '../shared/errors';
 import { readOrThrow } from '../shared/parse';
@@ -20,6 +20,9 @@ const RELEASED = 0;
 export const ROUTER_LEASE = 'route';
 /** Outlasts the router's function, so that it has all of the function's 55 seconds for calls to a slow Jira. */
 export const ROUTER_LEASE_MS = 60_000;
+
+/** The waits add up to only ten seconds, because a person is waiting for the page to load. */
+const RETRY_WAITS_MS = [500, 1_000, 2_000, 3_000, 3_500];
 
 type Deps = { store: Pick<Store, 'getEntity' | 'createEntity' | 'commit'>; clock: Clock; log: Log };
 
@@ -98,4 +101,17 @@ export function createLease({ store, clock, log }: Deps, leaseMs = LEASE_MS) {
       await release(name, version, until);
     }
   };
+}
+
+/** Retries `work` while another change holds the lease, for a step that must not fail for that reason. */
+export async function retryWhileBusy<T>(wait: Wait, work: () => Promise<T>): Promise<T> {
+  for (const waitMs of RETRY_WAITS_MS) {
+    try {
+      return await work();
+    } catch (error) {
+      if (!(error instanceof ConflictError)) throw error;
+      await wait(waitMs);
+    }
+  }
+  return work();
 }

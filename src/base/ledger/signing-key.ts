@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { createHash, createHmac } from 'node:crypto';
 import * as z from 'zod/mini';
 import type { Ids, Ports } from '../ports';
 import { lazily } from '../shared/lazily';
@@ -25,6 +25,20 @@ export function createSigningKey(
   }
 
   return lazily(async () => (await find()) ?? (await make()));
+}
+
+/**
+ * Returns a function that makes the secret for the thing with this ID, such as a token. A secret is shown only once, so
+ * a request that is repeated after a lost answer must get the same one. It follows from the request's ID, which is
+ * never stored, and a key of the site. Without a request ID, it is random.
+ */
+export async function loadSecretMaker(
+  ports: Pick<Ports, 'store' | 'ids'>,
+  requestId: string | undefined,
+): Promise<(id: string) => Buffer> {
+  if (requestId === undefined) return () => Buffer.from(randomKey(ports.ids), 'base64url');
+  const key = await createSigningKey(ports, 'view-versions')();
+  return (id) => createHmac('sha256', key).update(`baton-secret:${id}:${requestId}`).digest();
 }
 
 /** Derives a key from two IDs with 122 random bits each. */

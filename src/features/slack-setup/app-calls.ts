@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { type AppNames, DEFAULT_NAMES } from '../../base/app-names';
+import { retryWhileBusy } from '../../base/ledger/lease';
 import { type Answer, answered, type RefusedAnswer } from '../../base/shared/answer';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { describeError, UnknownOutcomeError } from '../../base/shared/errors';
@@ -19,7 +20,6 @@ import { appManifest, withoutEvents } from './app-manifest';
 import { APP_EXISTS, APP_UNKNOWN, JUST_REQUESTED, refuseOtherToken, toAppRefusal, UNCONFIRMED } from './app-refusals';
 import type { SlackView } from './contract';
 import { matching, textUpTo } from './inputs';
-import { retryWhileBusy } from './oauth';
 import { slackCall } from './refusals';
 import { createSlackSettings, type SlackCallDeps } from './settings';
 

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { retryWhileBusy } from '../../base/ledger/lease';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { ACCOUNT_ID, type AccountId, toAccountId } from '../../base/shared/brand';
 import { ok, type Result } from '../../base/shared/result';
@@ -165,7 +166,7 @@ export function createSlackCalls(deps: SlackCallDeps) {
       access: 'admin',
       input: attempt,
       async run({ attempt: id, token }, { accountId: by }): Promise<Answer<SlackView>> {
-        const claimed = await oauth.claim(id, by, token);
+        const claimed = await retryWhileBusy(deps.wait, () => oauth.claim(id, by, token));
         return claimed.ok ? view() : connectRefusal(claimed.error);
       },
     }),

@@ -1,3 +1,4 @@
+import { retryWhileBusy } from '../../base/ledger/lease';
 import { describeRefusal } from '../../base/ledger/tracing';
 import type { Clock, Ids, Log, Store, Wait } from '../../base/ports';
 import type { AccountId, SlackTeamId } from '../../base/shared/brand';
@@ -50,9 +51,6 @@ type StartedAttempt = {
   readonly token: string;
   readonly expiresAt: number;
 };
-
-/** The waits add up to only ten seconds, because a person is waiting for the page to load. */
-const RETRY_WAITS_MS = [500, 1_000, 2_000, 3_000, 3_500];
 
 /**
  * Connects a workspace with OAuth v2, in three steps:
@@ -288,19 +286,6 @@ export function toInstalled(
     botUser,
     botId,
   });
-}
-
-/** Retries `work` while another change holds the lease, for a step that the person in the browser can't repeat. */
-export async function retryWhileBusy<T>(wait: OAuthDeps['wait'], work: () => Promise<T>): Promise<T> {
-  for (const waitMs of RETRY_WAITS_MS) {
-    try {
-      return await work();
-    } catch (error) {
-      if (!(error instanceof ConflictError)) throw error;
-      await wait(waitMs);
-    }
-  }
-  return work();
 }
 
 const onlyValue = (values: readonly string[] = []): string | undefined => (values.length === 1 ? values[0] : undefined);

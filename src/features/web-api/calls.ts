@@ -1,12 +1,13 @@
 import * as z from 'zod/mini';
 import { type ChangeLogPorts, logChange } from '../../base/ledger/change-log';
+import { retryWhileBusy } from '../../base/ledger/lease';
 import type { Ports } from '../../base/ports';
 import { type Answer, answered, type RefusedAnswer, refused } from '../../base/shared/answer';
 import { DAY_MS } from '../../base/shared/durations';
 import { normalizeText } from '../../base/shared/names';
 import { formatUtc } from '../../base/time/instant';
 import type { OwnerCheck } from '../../site/people/former-admins';
-import { call } from '../call';
+import { call, requestId } from '../call';
 import type { ApiView } from './contract';
 import { type ApiTokens, isStopped, labelOf, MAX_TOKENS, type TokenRefusal } from './tokens';
 
@@ -20,7 +21,7 @@ const REFUSED: Record<TokenRefusal, RefusedAnswer> = {
 
 /** Creates the calls that manage API tokens. An admin gives each token a name, scopes, and a lifetime. */
 export function createTokenCalls<Scope extends string>(
-  ports: ChangeLogPorts & Pick<Ports, 'webTriggerUrl'> & { ownerCheck: Pick<OwnerCheck, 'checkOwners'> },
+  ports: ChangeLogPorts & Pick<Ports, 'webTriggerUrl' | 'wait'> & { ownerCheck: Pick<OwnerCheck, 'checkOwners'> },
   tokens: ApiTokens,
   supportedScopes: readonly Scope[],
 ) {
@@ -28,6 +29,7 @@ export function createTokenCalls<Scope extends string>(
     name: z.string().check(z.overwrite(normalizeText), z.maxLength(MAX_NAME_CHARS)),
     scopes: z.array(z.enum(supportedScopes)),
     days: z.int().check(z.gte(1), z.lte(MAX_DAYS)),
+    requestId: z.optional(requestId),
   });
   const onlySupported = (scopes: readonly string[]): readonly Scope[] =>
     supportedScopes.filter((scope) => scopes.includes(scope));
@@ -57,16 +59,18 @@ export function createTokenCalls<Scope extends string>(
     'api/add-token': call({
       access: 'admin',
       input: draft,
-      async run({ name, days, scopes: chosen }, { accountId }) {
+      async run({ name, days, scopes: chosen, requestId: request }, { accountId }) {
         if (name === '') return refused('Enter a name.', 'name');
         if (chosen.length === 0) return refused('Select what the token can do.', 'scopes');
         const scopes = onlySupported(chosen);
         const expiresAt = ports.clock.now() + days * DAY_MS;
-        const added = await tokens.add({ name, scopes, expiresAt, createdBy: accountId });
+        const token = { name, scopes, expiresAt, createdBy: accountId };
+        const added = await retryWhileBusy(ports.wait, () => tokens.add(token, request));
         if (!added.ok) return REFUSED[added.error];
+        const { id, secret, isRepeat } = added.value;
         const after = `created with ${scopes.join(', ')}; expires on ${formatUtc(expiresAt)}`;
-        await logChange(ports, accountId, [{ what: labelOf(name), after }]);
-        return answered({ ...added.value, name });
+        if (!isRepeat) await logChange(ports, accountId, [{ what: labelOf(name), after }]);
+        return answered({ id, secret, name });
       },
     }),
 

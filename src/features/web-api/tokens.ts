@@ -1,6 +1,7 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { createLease } from '../../base/ledger/lease';
 import type { TokenUse } from '../../base/ledger/outbox';
+import { loadSecretMaker } from '../../base/ledger/signing-key';
 import type { Ports } from '../../base/ports';
 import { type AccountId, isFormer } from '../../base/shared/brand';
 import { ConflictError } from '../../base/shared/errors';
@@ -24,7 +25,7 @@ const BEARER = /^Bearer +(baton_[\w-]{20,100}) *$/i;
 export type ApiToken = Omit<StoredToken, 'sha256'>;
 export type TokenRefusal = 'name-taken' | 'too-many';
 type Tokens = readonly StoredToken[];
-type AddResult = Result<{ id: string; secret: string }, TokenRefusal>;
+type AddResult = Result<{ id: string; secret: string; isRepeat?: true }, TokenRefusal>;
 
 export type ApiTokens = {
   /** The key of the secret, for the erasure of closed accounts. */
@@ -36,7 +37,8 @@ export type ApiTokens = {
   exclusively<T>(work: () => Promise<T>): Promise<T>;
   /** Lists all tokens, oldest first, including expired ones. */
   list(): Promise<readonly ApiToken[]>;
-  add(draft: Omit<ApiToken, 'id' | 'createdAt'>): Promise<AddResult>;
+  /** A repeat with the same `requestId` adds nothing, and gets the same token. */
+  add(draft: Omit<ApiToken, 'id' | 'createdAt'>, requestId?: string): Promise<AddResult>;
   /** Returns the revoked token, or undefined if it didn't exist. */
   revoke(id: string): Promise<ApiToken | undefined>;
   /** Sets `isOrphaned` on all of a creator's tokens, and returns the tokens that changed. */
@@ -82,15 +84,21 @@ export function createApiTokens({ store, clock, ids, log }: Pick<Ports, 'store' 
     exclusively: (work) => withLease(KEY, work),
     list: async () => (await load()).map(withoutHash),
 
-    add: (draft) =>
-      change<AddResult>((tokens) => {
+    async add(draft, requestId) {
+      const makeSecret = await loadSecretMaker({ store, ids }, requestId);
+      const secretFor = (id: string): string => `baton_${makeSecret(id).toString('base64url')}`;
+      return change<AddResult>((tokens) => {
+        const namesake = tokens.find(({ name }) => isSameName(name, draft.name));
+        if (namesake?.createdBy === draft.createdBy && namesake.sha256 === hashOf(secretFor(namesake.id)))
+          return { result: ok({ id: namesake.id, secret: secretFor(namesake.id), isRepeat: true }) };
         if (tokens.length >= MAX_TOKENS) return { result: err('too-many') };
-        if (tokens.some(({ name }) => isSameName(name, draft.name))) return { result: err('name-taken') };
-        const secret = `baton_${sha256Of(ids.next('token') + ids.next('token')).toString('base64url')}`;
-        const sha256 = sha256Of(secret).toString('base64url');
-        const token = { ...draft, id: ids.next('tok'), sha256, createdAt: clock.now() };
-        return { next: [...tokens, token], result: ok({ id: token.id, secret }) };
-      }),
+        if (namesake !== undefined) return { result: err('name-taken') };
+        const id = ids.next('tok');
+        const secret = secretFor(id);
+        const token = { ...draft, id, sha256: hashOf(secret), createdAt: clock.now() };
+        return { next: [...tokens, token], result: ok({ id, secret }) };
+      });
+    },
 
     revoke: (id) =>
       change((tokens) => {
@@ -134,3 +142,4 @@ export const toTokenUse = ({ id, name, createdBy }: ApiToken): TokenUse => ({ id
 
 const withoutHash = ({ sha256: _, ...token }: StoredToken): ApiToken => token;
 const sha256Of = (text: string): Buffer => createHash('sha256').update(text).digest();
+const hashOf = (secret: string): string => sha256Of(secret).toString('base64url');

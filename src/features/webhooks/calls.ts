@@ -1,20 +1,21 @@
 import * as z from 'zod/mini';
 import { createAlarm } from '../../base/ledger/alarm';
 import { logChange } from '../../base/ledger/change-log';
+import { createLease, retryWhileBusy } from '../../base/ledger/lease';
 import type { Host } from '../../base/ports';
 import { type Answer, answered, refused, refusedFor } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import { err, ok } from '../../base/shared/result';
 import type { OwnerCheck } from '../../site/people/former-admins';
-import { call } from '../call';
+import { call, requestId } from '../call';
 import type { EventGroup, WebhookDraft, WebhooksView, WebhookView } from './contract';
 import { receiverAfterAttempt } from './core/outcome';
 import { checkDraft, draftInput, webhookIdInput } from './draft';
 import { countMissedEvents } from './missed-events';
 import { loadWebhookOutbox } from './outbox';
 import { loadReceiver, type Receiver, saveReceiver } from './receivers';
-import { eraseSigningSecrets, loadSigningSecrets, replaceSecret } from './secrets';
+import { eraseSigningSecrets, loadSigningSecrets, makeSecret, storeSecret } from './secrets';
 import { changeWebhook, loadWebhooks, type Webhook, type WebhookChange } from './store';
 import { webhooksTask } from './tasks';
 import { eraseUrl, loadFullUrl, loadWithFullUrls, storeUrl } from './urls';
@@ -39,7 +40,10 @@ const LACKS_PATH = 'The import brought only the host. Select Edit, save the full
  */
 const saveInput = z.extend(draftInput, { lacksPath: z._default(z.boolean(), false) });
 const updateInput = z.partial(saveInput, { name: true, url: true, events: true });
-const createInput = z.extend(saveInput, { isPaused: z._default(z.boolean(), false) });
+/** A call that is repeated with the same `requestId` changes nothing more, and gets the same secret. */
+const repeatable = { requestId: z.optional(requestId) };
+const createInput = z.extend(saveInput, { ...repeatable, isPaused: z._default(z.boolean(), false) });
+const replaceInput = z.extend(webhookIdInput, repeatable);
 const pauseInput = z.extend(webhookIdInput, { isPaused: z.boolean() });
 
 export function createWebhookCalls(
@@ -48,6 +52,8 @@ export function createWebhookCalls(
   ownerCheck: Pick<OwnerCheck, 'checkOwners'>,
 ) {
   const { store, clock, ids } = ports;
+  /** A secret can't be written conditionally. */
+  const withLease = createLease(ports);
   const alarm = createAlarm(ports, webhooksTask, 'webhooks');
   /** Queues the task that sends waiting events, and discards those of deleted webhooks. */
   const wakeSender = (deletedIds: readonly string[] = []): Promise<void> => alarm.now(deletedIds);
@@ -112,6 +118,16 @@ export function createWebhookCalls(
     return answered(null);
   }
 
+  /** Whether another attempt of the same request has added the webhook. It may not have stored the secret yet. */
+  async function wasJustAdded(wanted: Webhook, secret: string): Promise<boolean> {
+    const stored = (await loadWebhooks(store)).find(({ id }) => id === wanted.id);
+    if (stored?.owner !== wanted.owner) return false;
+    const [current] = await loadSigningSecrets(ports, wanted.id);
+    if (current !== undefined) return current === secret;
+    const url = await loadFullUrl(ports, stored);
+    return url === wanted.url && stored.name === wanted.name && stored.events.join() === wanted.events.join();
+  }
+
   return {
     'webhooks/list': call({
       access: 'admin',
@@ -145,10 +161,14 @@ export function createWebhookCalls(
     'webhooks/create': call({
       access: 'admin',
       input: createInput,
-      run: (draft, { accountId }) =>
+      run: ({ requestId: request, ...draft }, { accountId }) =>
         ifValid(draft, async () => {
-          const added = await save(draft.id, accountId, draft.url, addWebhook({ ...draft, owner: accountId }));
-          return added.ok ? answered({ secret: await replaceSecret(ports, draft.id) }) : refused(added.error);
+          const webhook = { ...draft, owner: accountId };
+          const secret = await makeSecret(ports, draft.id, request);
+          const added = await save(draft.id, accountId, draft.url, addWebhook(webhook));
+          if (!added.ok && !(await wasJustAdded(webhook, secret))) return refused(added.error);
+          await storeSecret(ports, draft.id, secret);
+          return answered({ secret });
         }),
     }),
 
@@ -175,11 +195,14 @@ export function createWebhookCalls(
 
     'webhooks/replace-secret': call({
       access: 'admin',
-      input: webhookIdInput,
-      run: ({ id }, { accountId }) =>
+      input: replaceInput,
+      run: ({ id, requestId: request }, { accountId }) =>
         withWebhook(id, async ({ name }) => {
-          const secret = await replaceSecret(ports, id);
-          await logChange(ports, accountId, [{ what: `Webhook “${name}”: secret`, after: 'replaced' }]);
+          const secret = await makeSecret(ports, id, request);
+          const isNew = await retryWhileBusy(ports.wait, () =>
+            withLease('webhook-secrets', () => storeSecret(ports, id, secret)),
+          );
+          if (isNew) await logChange(ports, accountId, [{ what: `Webhook “${name}”: secret`, after: 'replaced' }]);
           return answered({ secret });
         }),
     }),

@@ -1,5 +1,5 @@
-import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
+import { loadSecretMaker } from '../../base/ledger/signing-key';
 import type { Ports } from '../../base/ports';
 import { readOrThrow } from '../../base/shared/parse';
 import { loadWebhooks } from './store';
@@ -27,14 +27,17 @@ export async function loadSigningSecrets({ store, clock }: Deps, id: string): Pr
   return secrets;
 }
 
-export async function replaceSecret(deps: Deps, id: string): Promise<string> {
-  const { store, clock, ids } = deps;
+/** The same `requestId` gets the same secret. */
+export const makeSecret = async (deps: Deps, id: string, requestId: string | undefined): Promise<string> =>
+  `whsec_${(await loadSecretMaker(deps, requestId))(id).toString('base64')}`;
+
+/** Returns false if it is the current secret already. Storing it again would drop the one that the receiver still has. */
+export async function storeSecret(deps: Deps, id: string, current: string): Promise<boolean> {
+  const { store, clock } = deps;
   const [secret] = await loadSigningSecrets(deps, id);
-  const current = `whsec_${createHash('sha256')
-    .update(ids.next('secret') + ids.next('secret'))
-    .digest('base64')}`;
+  if (secret === current) return false;
   await store.setSecret(id, { v: 1, current, former: secret && { secret, until: clock.now() + OVERLAP_MS } });
-  return current;
+  return true;
 }
 
 export const eraseSigningSecrets = ({ store }: Deps, id: string): Promise<void> => store.setSecret(id, { v: 1 });

@@ -4,13 +4,18 @@ import { createApiTokens, MAX_TOKENS } from '../../../src/features/web-api/token
 import { BEN, RITA } from '../../support/builders';
 import { fakeClock, fakeIds, fakeLog } from '../../support/fake-ports';
 import { createMemoryStore } from '../../support/memory-store';
+import { accepted } from '../../support/story';
 
 function given() {
   const clock = fakeClock();
   const store = createMemoryStore({ clock });
   const ports = { store, clock, ids: fakeIds(), log: fakeLog(), correlation: 'c-1', webTriggerUrl: async () => '' };
   const tokens = createApiTokens(ports);
-  const calls = createTokenCalls({ ...ports, ownerCheck: { checkOwners: async () => [] } }, tokens, ['read', 'write']);
+  const calls = createTokenCalls(
+    { ...ports, wait: async () => {}, ownerCheck: { checkOwners: async () => [] } },
+    tokens,
+    ['read', 'write'],
+  );
   const add = (more = {}) =>
     calls['api/add-token']({ accountId: RITA }, { name: 'CI', scopes: ['read'], days: 1, ...more });
   return { tokens, add };
@@ -22,6 +27,17 @@ it('creates a token for the caller, regardless of the payload', async () => {
   await add({ createdBy: BEN });
 
   expect(await tokens.list()).toMatchObject([{ createdBy: RITA }]);
+});
+
+it('shows a token again only for the request that created it, and never revives a revoked one', async () => {
+  const { tokens, add } = given();
+  const first = await add({ requestId: 'request-1' });
+
+  expect(await add({ requestId: 'request-1' })).toEqual(first);
+  expect(await add({ requestId: 'request-2' })).toMatchObject({ ok: false, field: 'name' });
+
+  await tokens.revoke(accepted(first).id);
+  expect(accepted(await add({ requestId: 'request-1' })).secret).not.toBe(accepted(first).secret);
 });
 
 it.each([

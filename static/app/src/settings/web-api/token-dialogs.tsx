@@ -1,6 +1,6 @@
 import { type ReactElement, useState } from 'react';
 import type { ApiScope, TokenView } from '../../../../../src/app/contract';
-import { type CallValue, useChange, whenAccepted } from '../../api';
+import { type CallValue, useChange, useChangeOnce, whenAccepted } from '../../api';
 import { automationTexts as texts } from '../../texts/automation';
 import { Outcome } from '../../ui/feedback';
 import { SelectField } from '../../ui/field';
@@ -15,7 +15,7 @@ const LIFETIMES = [7, 30, 90, 365];
 
 export function CreateDialog({ done, close }: { done: (token: NewToken) => void; close: () => void }): ReactElement {
   // With the default `gcTime`, the secret would stay in memory after the page has closed.
-  const add = useChange('api/add-token', { outdates: ['api/get'], gcTime: 0 });
+  const add = useChangeOnce('api/add-token', { outdates: ['api/get'], gcTime: 0 });
   const [name, setName] = useState('');
   const [scopes, setScopes] = useState<readonly ApiScope[]>(['approvals:read', 'assignments:read']);
   const [days, setDays] = useState(90);

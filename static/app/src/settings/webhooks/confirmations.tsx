@@ -2,6 +2,7 @@ import { useMutation } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import type { Answer, WebhookDraft } from '../../../../../src/app/contract';
 import { announce, ask, outdate } from '../../api';
+import { withRequestId } from '../../request-id';
 import { webhooksTexts as texts } from '../../texts/webhooks';
 import { Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
@@ -9,13 +10,15 @@ import { releaseUnusedHosts } from './hosts';
 
 type Props = { webhook: WebhookDraft; close: () => void };
 
+const replaceOnce = withRequestId((id: string, requestId) => ask('webhooks/replace-secret', { id, requestId }));
+
 export function ReplaceSecret({
   webhook: { id, name },
   close,
   show,
 }: Props & { show: (secret: string) => void }): ReactElement {
   const replace = useMutation({
-    mutationFn: () => ask('webhooks/replace-secret', { id }),
+    mutationFn: () => replaceOnce(id),
     onSuccess(answer) {
       if (!answer.ok) return;
       close();

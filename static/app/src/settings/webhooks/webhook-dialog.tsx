@@ -4,6 +4,7 @@ import { type ReactElement, useRef, useState } from 'react';
 import type { Answer, EventGroup, WebhookDraft } from '../../../../../src/app/contract';
 import { ask, outdate } from '../../api';
 import { changedMembers } from '../../form/changed';
+import { withRequestId } from '../../request-id';
 import { webhooksTexts } from '../../texts/webhooks';
 import { Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
@@ -94,9 +95,11 @@ export function WebhookDialog({ webhook, groups, created, close }: Props): React
   );
 }
 
+const createOnce = withRequestId((draft: WebhookDraft, requestId) => ask('webhooks/create', { ...draft, requestId }));
+
 async function create(draft: WebhookDraft): Promise<Answer<SaveResult>> {
   const allowed = await checkAndAllow(draft);
-  return allowed.ok ? ask('webhooks/create', draft) : allowed;
+  return allowed.ok ? createOnce(draft) : allowed;
 }
 
 /** The host to allow is that of the URL which will be stored. That may be one that a colleague has saved meanwhile. */
