@@ -70,3 +70,13 @@ export const runIn = (stored: StoredRun): ExistingRun | undefined => ('left' in 
 export const isUnderWay = ({ left, isStopped }: ExistingRun): boolean => left.length > 0 && !isStopped;
 
 export const totalOf = ({ started, skipped, left }: ExistingRun): number => started + skipped + left.length;
+
+/** Whether `run` is what `wanted` has become, as when a start is sent again after a lost answer. */
+export function isSameRun(
+  run: ExistingRun,
+  wanted: Pick<ExistingRun, 'by' | 'definitionId' | 'perDay' | 'left'>,
+): boolean {
+  const pages = new Set(wanted.left);
+  const hasSameTerms = run.by === wanted.by && run.definitionId === wanted.definitionId && run.perDay === wanted.perDay;
+  return hasSameTerms && totalOf(run) === pages.size && run.left.every((id) => pages.has(id));
+}

@@ -9,7 +9,7 @@ import type { ExistingPreview, ExistingProgress } from '../existing/contract';
 import { previewPages } from '../existing/pages';
 import { runProgressOf } from '../existing/progress';
 import { createSpaceRun, loadUsableDefinition, type RunObstacle } from '../existing/runs';
-import { isUnderWay } from '../existing/stored-run';
+import { isSameRun, isUnderWay } from '../existing/stored-run';
 import { refusalText } from '../notify/words/refusals';
 import type { ApprovalServices } from '../services';
 import { definitionId, pageId } from '../views/inputs';
@@ -82,9 +82,11 @@ export function createExistingPageCalls(services: ApprovalServices) {
         if (!(await services.isLicensed())) return refused(refusalText('not-licensed', 'this page'));
         const definition = await loadUsableDefinition(services, input.definitionId, space);
         if (!definition.ok) return REFUSALS[definition.error];
-        if ((await refreshProgress(space))?.state === 'running') return UNDER_WAY;
-        const run = await createSpaceRun(services, space.id).start({ ...terms, by, timeZone, left: [...new Set(ids)] });
-        return run === undefined ? UNDER_WAY : answered(runProgressOf(run));
+        const { start, load } = createSpaceRun(services, space.id);
+        const wanted = { ...terms, by, timeZone, left: [...new Set(ids)] };
+        const isBusy = (await refreshProgress(space))?.state === 'running';
+        const run = (isBusy ? undefined : await start(wanted)) ?? (await load());
+        return run !== undefined && isSameRun(run, wanted) ? answered(runProgressOf(run)) : UNDER_WAY;
       }),
     }),
 

@@ -49,6 +49,8 @@ type SaveRequest = {
   readonly by: AccountId;
   /** The ID of the space that owns a new pool. */
   readonly space?: string;
+  /** The ID for a new pool. The save is refused if a pool has it already. */
+  readonly newId?: string;
   /** The pool and revision that the editor opened. Omitted for a new pool. */
   readonly opened?: { readonly id: string; readonly revision: number };
 };
@@ -122,6 +124,8 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
     const { draft, by, opened } = save;
     const existing = opened && (await find(id));
     const others = catalog.pools.filter((listed) => listed.id !== id);
+    const isAlreadyCreated = opened === undefined && others.length < catalog.pools.length;
+    if (isAlreadyCreated) return err({ type: 'name-taken' });
     const refusal = refusalOf(save, existing, others);
     if (refusal !== undefined) return err(refusal);
 
@@ -205,7 +209,7 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
     list,
     fetchMembers,
     save(save) {
-      const id = save.opened?.id ?? ids.next('pool');
+      const id = save.opened?.id ?? save.newId ?? ids.next('pool');
       return retryOnConflict(`pool ${id}`, () => saveOnce(id, save));
     },
     stage,

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
 import { type Answer, answered, type RefusedAnswer, refused, refusedFor } from '../../base/shared/answer';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
@@ -6,7 +7,7 @@ import { inParallel } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import { isSameJson } from '../../base/shared/same-json';
 import type { Project } from '../../clients/atlassian/jira/routing';
-import { call, parsedLater } from '../../features/call';
+import { call, parsedLater, requestId } from '../../features/call';
 import { refuseOlderVersion } from '../../site/people/newer-version';
 import { detachHolder } from '../core/choose/leaving';
 import { isUsableIn } from '../core/choose/usable';
@@ -39,6 +40,8 @@ const draftInput = z.object({
   /** An import shows the effects in its own preview, and wakes no one. */
   isImport: z.optional(z.boolean()),
 });
+/** A new pool that is sent again with the same `requestId` is created only once. */
+const saveInput = z.extend(draftInput, { requestId: z.optional(requestId) });
 const awayInput = z.object({
   id: poolId,
   person: z.pipe(z.string(), z.transform(toAccountId)),
@@ -47,6 +50,7 @@ const awayInput = z.object({
 
 /** A new pool has no `existing`, and a pool of the site has no `space` that owns it. */
 type EditTarget = { existing?: Pool; revision?: number; space?: Project };
+type SavedPool = PoolView & Pick<RoutingCheck, 'warnings'>;
 
 const LISTED_MEMBERS = 6;
 const WRITES_AT_ONCE = 8;
@@ -155,6 +159,37 @@ export function createPoolCalls(deps: SettingsDeps) {
     else if (space !== undefined) await deps.changes.handle(id, { type: 'review' });
   }
 
+  async function savePool(
+    input: z.output<typeof draftInput>,
+    caller: SettingsCaller,
+    newId?: string,
+  ): Promise<Answer<SavedPool>> {
+    const { id, version, pool } = input;
+    const target = await loadEditableOrNew(caller, input);
+    if (!target.ok) return target.error;
+    const checked = await checkPool(deps, pool, { caller, ...target.value, occasion: 'save' });
+    if (!checked.ok) return refusedFor(checked.error);
+    const { members, warnings } = checked.value;
+    const unconfirmed = await prepareLeaving(target.value, members, input);
+    if (unconfirmed) return unconfirmed;
+    const draft = draftToStore(checked.value, target.value, input);
+    const opened = id === undefined ? undefined : { id, revision: version };
+    const isByLead = !(await routingRights.isAdmin()) || undefined;
+    const space = target.value.space?.id;
+    const saved = await pools.save({ draft, members, opened, newId, space, by: caller.accountId, isByLead });
+    if (!saved.ok) return toRefused(saved.error, caller);
+    await reviewAfterSave(saved.value);
+    return answered({ ...(await buildPoolView(deps, caller, saved.value)), warnings });
+  }
+
+  /** Returns the pool if another attempt of the same request has created it. */
+  async function answerRepeat(caller: SettingsCaller, newId: string | undefined) {
+    const created = newId === undefined ? undefined : await pools.find(newId);
+    if (created === undefined) return undefined;
+    await reviewAfterSave(created);
+    return answered({ ...(await buildPoolView(deps, caller, created)), warnings: [] });
+  }
+
   async function toRefused(refusal: PoolRefusal, { accountId: viewer }: SettingsCaller): Promise<RefusedAnswer> {
     switch (refusal.type) {
       case 'gone':
@@ -235,25 +270,14 @@ export function createPoolCalls(deps: SettingsDeps) {
 
     'pools/save': call({
       access: 'shared',
-      input: draftInput,
+      input: saveInput,
       limits: { people: MAX_MEMBERS },
-      async run(input, caller): Promise<Answer<PoolView & Pick<RoutingCheck, 'warnings'>>> {
-        const { id, version, pool } = input;
-        const target = await loadEditableOrNew(caller, input);
-        if (!target.ok) return target.error;
-        const checked = await checkPool(deps, pool, { caller, ...target.value, occasion: 'save' });
-        if (!checked.ok) return refusedFor(checked.error);
-        const { members, warnings } = checked.value;
-        const unconfirmed = await prepareLeaving(target.value, members, input);
-        if (unconfirmed) return unconfirmed;
-        const draft = draftToStore(checked.value, target.value, input);
-        const opened = id === undefined ? undefined : { id, revision: version };
-        const isByLead = !(await routingRights.isAdmin()) || undefined;
-        const space = target.value.space?.id;
-        const saved = await pools.save({ draft, members, opened, space, by: caller.accountId, isByLead });
-        if (!saved.ok) return toRefused(saved.error, caller);
-        await reviewAfterSave(saved.value);
-        return answered({ ...(await buildPoolView(deps, caller, saved.value)), warnings });
+      async run(input, caller): Promise<Answer<SavedPool>> {
+        const { id, requestId: request } = input;
+        const newId = id === undefined && request !== undefined ? poolIdFor(caller, request) : undefined;
+        const saved = await savePool(input, caller, newId);
+        if (saved.ok || saved.field !== 'name') return saved;
+        return (await answerRepeat(caller, newId)) ?? saved;
       },
     }),
 
@@ -317,5 +341,8 @@ export function createPoolCalls(deps: SettingsDeps) {
     }),
   };
 }
+
+const poolIdFor = ({ accountId }: SettingsCaller, request: string): string =>
+  `pool-${createHash('sha256').update(`${accountId} ${request}`).digest('hex').slice(0, 20)}`;
 
 export type PoolCalls = ReturnType<typeof createPoolCalls>;

@@ -57,6 +57,8 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'correlation' | 'isLicense
 export type Batches = {
   /** Returns false if the space's previous batch is still running. */
   start(space: string, ids: readonly string[], by: AccountId): Promise<boolean>;
+  /** Whether the space's latest batch is this person's, and has all of this work ahead of it. */
+  covers(space: string, ids: readonly string[], by: AccountId): Promise<boolean>;
   /** Routes the next page, and queues the one after it. */
   advance(space: string): Promise<void>;
   /** Continues the batches whose task was lost. */
@@ -137,6 +139,13 @@ export function createBatches(deps: Deps): Batches {
       if (!(await documentOf(space).save(store, { version, data: { v: 1, batch: next } }))) return false;
       await queuePage(space);
       return true;
+    },
+
+    async covers(space, ids, by) {
+      const latestBatch = (await documentOf(space).load(store)).data.batch;
+      if (latestBatch?.by !== by) return false;
+      const ahead = new Set(isRunning(latestBatch) ? latestBatch.left : []);
+      return ids.every((id) => ahead.has(id));
     },
 
     async advance(id) {

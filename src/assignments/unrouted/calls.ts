@@ -36,6 +36,7 @@ const MAX_CONCURRENT = 2;
 const NOT_ALLOWED = refused('Only an admin of this space, or the lead of a pool that its rules use, can do this.');
 const NOT_ON = refused('Routing isn’t turned on in this space. Turn it on, then try again.');
 const NO_LICENSE = refused('This site has no active license for Baton. Ask a Jira admin to renew it, then try again.');
+const NOT_NEEDED = refused('These work items no longer need routing.');
 const STILL_RUNNING = refused('Baton is still routing other work items in this space. Try again when it has finished.');
 
 /** Counts the unassigned work that Baton doesn't route, and routes it on request. */
@@ -121,9 +122,14 @@ export function createUnroutedCalls(deps: Deps) {
         if (!routable.ok) return routable.error;
         const { space, items } = routable.value;
         const confirmed = items.map(({ workItem }) => workItem.id);
-        if (confirmed.length === 0) return refused('These work items no longer need routing.');
-        if (!(await batches.start(space.id, confirmed, caller.accountId))) return STILL_RUNNING;
-        return answered((await batches.loadView(space.id)) ?? null);
+        if (confirmed.length > 0 && (await batches.start(space.id, confirmed, caller.accountId)))
+          return answered((await batches.loadView(space.id)) ?? null);
+
+        // A repeated call finds its work in the batch that it started, or already routed.
+        const latest = await batches.loadView(space.id);
+        const mayBeRepeat = latest !== undefined && latest.state !== 'stopped' && latest.total <= input.ids.length;
+        if (mayBeRepeat && (await batches.covers(space.id, confirmed, caller.accountId))) return answered(latest);
+        return confirmed.length === 0 ? NOT_NEEDED : STILL_RUNNING;
       },
     }),
 

@@ -91,7 +91,11 @@ export function createSiteFileCalls(
         const { save, ...view } = await planImport(caller, { item, replacements, earlier: [] });
         if (save === undefined) return answered(view);
         const saved = await save().catch(toRefusal);
-        if (!saved.ok) return answered(blocked(saved.error));
+        if (!saved.ok) {
+          // A double click's other half may have saved the item first.
+          const { outcome } = await planImport(caller, { item, replacements, earlier: [] });
+          return answered(outcome === 'same' ? view : blocked(saved.error));
+        }
         await logChange(deps, caller.accountId, [
           { what: 'Imported from a file', after: `${item.name} (${item.kind})` },
         ]);

@@ -132,7 +132,8 @@ describe('work that existed before routing was turned on', () => {
     accepted(await start(ids));
     await desk.sandbox.travel(1_000);
     expect(await progress()).toMatchObject({ state: 'running', total: 101, routed: 50 });
-    expect(await start(ids)).toMatchObject({ error: expect.stringContaining('still routing') });
+    expect(accepted(await start(ids))).toMatchObject({ state: 'running', total: 101 });
+    expect(await start(ids.slice(60))).toMatchObject({ error: expect.stringContaining('still routing') });
     await desk.after(desk.story.admin('routing/switch', { space, isOn: false }));
 
     expect(await progress()).toMatchObject({ state: 'stopped', routed: 50 });

@@ -46,6 +46,12 @@ export function createUserGroups(deps: Deps): UserGroups {
     return { workspace: connection.team, id, handle };
   }
 
+  /** A double click's other half may have created the group since the lookup. */
+  function findAfterCreation(pool: Pool, handle: string, error: unknown): Promise<UserGroup> {
+    if (error instanceof PermanentError && error.code === 'name_already_exists') return findOrCreate(pool, handle);
+    throw error;
+  }
+
   async function findSlackUser(account: AccountId, team: SlackTeamId): Promise<SlackUserId | undefined> {
     const slack = (await directory.find([account], team)).get(account)?.slack;
     if (slack === undefined || slack.type === 'unresolved') throw new TransientError('person-not-resolved');
@@ -75,12 +81,14 @@ export function createUserGroups(deps: Deps): UserGroups {
 
   return {
     ensureGroup: (pool, handle) =>
-      findOrCreate(pool, handle).catch((error: unknown) => {
-        if (!(error instanceof PermanentError)) throw error;
-        throw new InvalidInputError('user group', [
-          { field: 'handle', problem: `can’t be used. ${userGroupProblem(error.code)}` },
-        ]);
-      }),
+      findOrCreate(pool, handle)
+        .catch((error: unknown) => findAfterCreation(pool, handle, error))
+        .catch((error: unknown) => {
+          if (!(error instanceof PermanentError)) throw error;
+          throw new InvalidInputError('user group', [
+            { field: 'handle', problem: `can’t be used. ${userGroupProblem(error.code)}` },
+          ]);
+        }),
 
     async update(poolId) {
       const [pool, schedule] = await Promise.all([pools.load(poolId), changes.load(poolId)]);

@@ -1,7 +1,7 @@
 import { type ReactElement, type ReactNode, useEffect, useState } from 'react';
 import type { Answer } from '../../../../../src/app/contract';
 import type { PoolInput, PoolView } from '../../../../../src/assignments/settings/contract';
-import { query, replaceAnswer, useChange } from '../../api';
+import { query, replaceAnswer, useChangeOnce } from '../../api';
 import type { Back } from '../../editor/back-link';
 import { useBase } from '../../editor/base';
 import { EditorFrame } from '../../editor/editor-frame';
@@ -89,7 +89,7 @@ function Editor({ title, back, saved, initial, reopen, children }: Props): React
   const [showsFaults, setShowsFaults] = useState(true);
   const [question, setQuestion] = useState<Question>();
   const people = usePeople([initial.lead || undefined, ...directMemberIds(initial)]);
-  const save = useChange('pools/save', { done: ({ name }) => texts.saved(name), outdates: POOL_READS });
+  const save = useChangeOnce('pools/save', { done: ({ name }) => texts.saved(name), outdates: POOL_READS });
   const found = save.data?.ok === false ? save.data.faults : undefined;
   const faults = remainingFaults(found ?? [], save.variables?.pool, pool);
   useEffect(() => void focusPath('name'), []);
