@@ -201,6 +201,9 @@ export const approvals = {
   onDelegationsChanged: async (services, whose) =>
     (await import('./process/delegation-change')).createDelegationChange(await openApprovals(services))(whose),
 
+  onAddressErased: async ({ queue }, rows, afterSeconds) =>
+    (await import('./process/delegation-change')).queueLookupsAfterErasure(queue, rows, afterSeconds),
+
   async inbox(services, account) {
     const { inboxItems } = await import('./slack/inbox');
     const { loadInbox, outsiders } = await openApprovals(services);

@@ -80,6 +80,7 @@ export const assignments = {
   },
   onDelegationsChanged: async (services, person) =>
     (await openAssignments(services)).assignments.queueReview({ person }),
+  onAddressErased: null,
 
   inbox: async (services, account) =>
     (await import('./slack/inbox')).loadInboxEntries(await openAssignments(services), account),

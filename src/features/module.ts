@@ -67,6 +67,10 @@ export type Module = {
   /** Returns a person's open items, for App Home, `/baton` and the digest. */
   readonly inbox?: (services: Services, account: AccountId) => Promise<InboxEntries>;
   readonly onDelegationsChanged?: (services: Services, whose: PersonId) => Promise<void>;
+  /** Called with the rows from which an address was just erased. Work on them should wait `afterSeconds`. */
+  readonly onAddressErased?:
+    | ((services: Services, rows: readonly ErasedRow[], afterSeconds: number) => Promise<void>)
+    | null;
   /** Called after a space was archived or restored, maybe twice. `services.archivedSpaces` says which it is now. */
   readonly onSpaceArchiveChanged?: (services: Services, space: SpaceRef) => Promise<void>;
   /** Returns the channels in a workspace that the module's settings use. */
@@ -78,6 +82,9 @@ export type Module = {
   /** The module's secrets that contain account IDs. Erasure needs this list because Forge can't enumerate secrets. */
   readonly secrets?: Lazy<readonly Secret[]>;
 };
+
+/** `value` is the row as it was before the erasure. */
+export type ErasedRow = { readonly entity: string; readonly key: string; readonly value: unknown };
 
 export type SlackExample = { readonly name: string } & BlockKitContent;
 

@@ -368,6 +368,7 @@ export const errands = {
   approvalChanges: null,
   onDelegationsChanged: async () => {},
   onSpaceArchiveChanged: async () => {},
+  onAddressErased: null,
   templates: async () => ({}),
   slackExamples: async () => [],
   webhookEvents: async () => ({ name: 'Errands', events: {} }),

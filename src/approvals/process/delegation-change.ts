@@ -2,6 +2,7 @@ import type { Clock, TaskQueue } from '../../base/ports';
 import { type ApprovalId, type PersonId, toApprovalId } from '../../base/shared/brand';
 import { ConflictError, TransientError } from '../../base/shared/errors';
 import { inChunks } from '../../base/shared/parallel';
+import type { ErasedRow } from '../../features/module';
 import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';
 import type { NotificationStore } from '../../messaging/delivery/store';
 import { approversTask } from '../store/tasks';
@@ -21,14 +22,7 @@ type Deps = {
 
 /** After a person's delegations change, refreshes the approvers of every approval that asks that person. */
 export function createDelegationChange({ clock, notifications, queue, upkeep }: Deps) {
-  const queueAll = (ids: readonly ApprovalId[]): Promise<void> =>
-    queue.pushAll(
-      'commands',
-      inChunks(PER_TASK, ids).map((approvers, nth) => ({
-        task: approversTask.of({ type: 'approvers', approvers }),
-        delaySeconds: nth * PAUSE_SECONDS,
-      })),
-    );
+  const queueAll = (ids: readonly ApprovalId[]): Promise<void> => queueApproverLookups(queue, ids);
 
   /**
    * The delegation is already saved and the lookup can be retried, so a failed lookup must not make the call look
@@ -55,5 +49,30 @@ export function createDelegationChange({ clock, notifications, queue, upkeep }: 
     }
   };
 }
+
+/** An open approval that has lost an external approver may be stuck now, which only a lookup notices. */
+export function queueLookupsAfterErasure(
+  queue: TaskQueue,
+  rows: readonly ErasedRow[],
+  afterSeconds: number,
+): Promise<void> {
+  const open = rows.filter(
+    ({ entity, value }) => entity === 'approval' && Object(value).data?.approval?.status === 'pending',
+  );
+  return queueApproverLookups(
+    queue,
+    open.map(({ key }) => toApprovalId(key)),
+    afterSeconds,
+  );
+}
+
+const queueApproverLookups = (queue: TaskQueue, ids: readonly ApprovalId[], afterSeconds = 0): Promise<void> =>
+  queue.pushAll(
+    'commands',
+    inChunks(PER_TASK, ids).map((approvers, nth) => ({
+      task: approversTask.of({ type: 'approvers', approvers }),
+      delaySeconds: afterSeconds + nth * PAUSE_SECONDS,
+    })),
+  );
 
 export type DelegationChange = ReturnType<typeof createDelegationChange>;

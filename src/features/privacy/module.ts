@@ -3,7 +3,13 @@ import { gather, type Module, type Services } from '../module';
 async function openPersonalData(services: Services) {
   const { createPersonalData } = await import('./personal-data');
   const secrets = await gather(services.modules, (each) => each.secrets?.(services));
-  return createPersonalData({ ...services, secrets });
+  return createPersonalData({
+    ...services,
+    secrets,
+    async addressErased(rows, afterSeconds) {
+      for (const module of services.modules) await module.onAddressErased?.(services, rows, afterSeconds);
+    },
+  });
 }
 
 /** Reports stored accounts to Atlassian, and erases those that were closed. */

@@ -58,10 +58,11 @@ const storedCycle = defineDocument({
   initial: { v: 1, startedAt: 0, phase: 'done', codes: {} },
 });
 
-type Deps = { secrets: readonly Secret[] } & Pick<
-  Ports,
-  'store' | 'clock' | 'ids' | 'log' | 'queue' | 'reportAccounts'
->;
+type Deps = {
+  secrets: readonly Secret[];
+  /** Lets open approvals notice that they can no longer ask the address. */
+  addressErased(rows: readonly WalkedRow[], afterSeconds: number): Promise<void>;
+} & Pick<Ports, 'store' | 'clock' | 'ids' | 'log' | 'queue' | 'reportAccounts'>;
 
 export type PersonalData = {
   /** Starts the weekly cycle, or resumes one whose task was lost. */
@@ -201,15 +202,17 @@ export function createPersonalData(deps: Deps): PersonalData {
     const { codes, phase } = current;
     if (current.after === undefined) await beginErasePhase(codes);
     const hasAddresses = Object.keys(codes).some((person) => addressOf(person) !== undefined);
-    let erasedRows = 0;
+    const erasedRows: WalkedRow[] = [];
     const after = await walk(current.after, async (row) => {
       if (hasAddresses && phase === 'erase') await eraseCachedTexts(store, row, codes);
       if (!mentionsErasedPerson(row, codes)) return false;
       await eraseRow(store, row.entity, row.key, codes);
-      erasedRows += 1;
-      return erasedRows >= STEP_LIMITS.erasures;
+      erasedRows.push(row);
+      return erasedRows.length >= STEP_LIMITS.erasures;
     });
-    log.info('personal-data-erased', { rows: erasedRows });
+    log.info('personal-data-erased', { rows: erasedRows.length });
+    // The wait lets the next steps erase the approvals' messages first.
+    if (hasAddresses) await deps.addressErased(erasedRows, 4 * PAUSE_SECONDS);
 
     const isLastStep = after === undefined;
     const nextPhase: Partial<Cycle> = phase === 'erase' ? { phase: 'erase-again' } : { phase: 'done', codes: {} };

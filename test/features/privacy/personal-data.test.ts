@@ -25,6 +25,7 @@ function given(interceptor: StoreInterceptor = async (_call, effect) => effect()
     ids: fakeIds(),
     log: fakeLog(),
     secrets: [{ key: 'slack', exclusively: (work) => work() }],
+    addressErased: async () => {},
     async reportAccounts(accounts) {
       clock.advance(200);
       if (accounts.some(atlassian.refuses)) throw new PermanentError(`report-accounts-${atlassian.status}`);

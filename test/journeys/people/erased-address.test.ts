@@ -181,7 +181,7 @@ describe('erasing an approver without an account', () => {
     await erase(desk.story, 'sam@example.com');
 
     expect(stored(desk.story)).not.toMatch(/pat@|sam@example/);
-    expect(stored(desk.story).match(/an approver without an account/g)).toHaveLength(2);
+    expect(stored(desk.story).match(/"what":"an email address"/g)).toHaveLength(2);
     expect(await desk.story.admin('privacy/report')).toEqual(report);
   });
 
