@@ -37,6 +37,7 @@ it.each(SITES)('leaves no ID of anyone in the site "%s" once everyone is erased'
     );
   expect(traces()).not.toEqual([]);
   const privacy = createPersonalData({
+    addressErased: async () => {},
     store,
     clock,
     queue,

@@ -63,13 +63,19 @@ export async function eraseRow(store: Store, entity: EntityName, key: string, co
  * in their texts. So do the kept versions of definitions. Other rows keep their texts, because an admin can edit them.
  */
 export function erasedRow<T>(entity: EntityName, row: T, codes: Codes): T {
-  const coded = withCodes(row, codes);
+  const coded = withHashedClickIds(withCodes(row, codes));
   const isComparedWithJira = entity === 'approval' || entity === 'assignment';
   const isKeptVersion = entity === 'definition' && Object(row).state === 'version';
   const isHistory = entity === 'audit' || entity === 'notification' || isKeptVersion;
   if (!isComparedWithJira && !isHistory) return coded;
   return withoutTypedAddresses(coded, codes, isComparedWithJira) as T;
 }
+
+/** The ID of a waiting or refused click that an earlier version stored names its sender's conversation with Baton. */
+const withHashedClickIds = <T>(row: T): T =>
+  JSON.parse(JSON.stringify(row), (member, value: unknown) =>
+    member === 'id' && typeof value === 'string' ? withoutSlackUser(value) : value,
+  );
 
 /** Deletes the cached texts of an approval's work item that hold an address. Only the display of changes needs them. */
 export async function eraseCachedTexts(store: Store, { entity, value }: WalkedRow, codes: Codes): Promise<void> {
