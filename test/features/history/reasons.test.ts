@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { asSentTo } from '../../../src/clients/slack/remedies';
 import { adviceFor, lostEmailAdviceFor } from '../../../src/features/history/advice';
 import { PAST_REASONS, REASONS } from '../../../src/features/history/reasons';
 import { waitingCauseOf } from '../../../src/features/history/waiting-cause';
@@ -46,7 +47,7 @@ it('advises an invitation if Slack can’t find a channel, but not for a direct 
 it.each(['cannot_dm_bot', 'user_disabled', 'user_not_found', 'user_not_visible', 'invalid_user_combination'])(
   'puts Slack’s refusal %s into words',
   (code) => {
-    expect(PAST_REASONS.reason(code)).toMatch(/^Slack has no direct message with this person/);
+    expect(PAST_REASONS.reason(asSentTo(BEN, code))).toMatch(/^Slack has no direct message with this person/);
   },
 );
 

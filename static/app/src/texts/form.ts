@@ -47,7 +47,7 @@ export const formTexts = {
     placeholder: 'Type a name, or paste the channel’s link',
     typeName: 'Type a name',
     noMatch:
-      'No channel found. If it’s private or new, type /invite @Baton there, and search again. Archived channels aren’t listed.',
+      'No channel found. If it’s private or new, add the Slack app there with /invite, and search again. Archived channels aren’t listed.',
     noPublicMatch: 'No channel found. Only a Jira admin can choose a private channel. Archived channels aren’t listed.',
     confirmNamed: (name: string) => `Confirm #${name}`,
     confirm: 'Use this channel',
