@@ -46,6 +46,7 @@ async function everyCall() {
     client.fetchChannel('C1'),
     client.joinChannel('C1'),
     client.listChannels('next'),
+    client.listOwnChannels(),
     client.listChannelMembers('C1', 'next'),
     client.listUserGroups(),
     client.fetchPersonFields(),

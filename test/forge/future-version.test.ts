@@ -14,7 +14,7 @@ beforeEach(async () => {
   story = await openStory();
   await story.start('Release approval');
   const [approval] = z.array(row).parse(story.stored('approval'));
-  await rewrite(approval?.key, { ...approval?.value, owedSince: 1, data: { ...approval?.value.data, v: 4 } });
+  await rewrite(approval?.key, { ...approval?.value, owedSince: 1, data: { ...approval?.value.data, v: 99 } });
 });
 
 async function rewrite(key: string | undefined, value: unknown): Promise<void> {

@@ -124,7 +124,7 @@ describe('a pool draft', () => {
   });
 
   it('keeps the entries for remaining direct members and for group members', () => {
-    expect(withDirectMembers(pool, ['sam', 'ines']).people).toMatchObject([
+    expect(withDirectMembers(pool, ['sam', 'ines'], []).people).toMatchObject([
       sam,
       { id: 'ines' },
       { id: 'tom', viaGroup: true },
@@ -132,7 +132,7 @@ describe('a pool draft', () => {
   });
 
   it('keeps a single entry when a group member is added directly', () => {
-    expect(withDirectMembers(pool, ['tom']).people).toEqual([{ id: 'tom', skills: [], sharePercent: 100 }]);
+    expect(withDirectMembers(pool, ['tom'], []).people).toEqual([{ id: 'tom', skills: [], sharePercent: 100 }]);
   });
 });
 

@@ -132,7 +132,7 @@ describe('a stored approval', () => {
 
   const whole = written(storedAfter(definition({ steps: [userStep([ADA])] }), decision(ADA)));
   it.each([
-    ['a newer format', 'data.v', 4],
+    ['a newer format', 'data.v', 99],
     ['no version', 'version', undefined],
     ['no sequence', 'data.sequence', undefined],
     ['an unknown status', 'data.approval.status', 'archived'],

@@ -133,7 +133,8 @@ describe('a link in one workspace of an organization', () => {
       }
     }
     const none = async () => new Map();
-    const people = { links, directory: { find: none }, workspaceNames: none, slackNames: none };
+    const workspaceNames = async () => new Map(workspaces.map(({ team }) => [team, team]));
+    const people = { links, directory: { find: none }, workspaceNames, slackNames: none };
     const viewOf = await createSlackViews({ people, words: REASONS })([BEN, CLEO]);
     for (const account of [BEN, CLEO]) expect(viewOf(account).isLinkedTwice).toBe(true);
 

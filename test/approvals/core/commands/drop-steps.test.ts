@@ -34,6 +34,7 @@ describe('an empty field', () => {
     contains: (isQuantity) => isQuantity,
     exists: () => false,
     'at-least': () => true,
+    above: () => true,
     below: () => true,
   };
 

@@ -15,6 +15,7 @@ const EXAMPLES = {
   contains: { comparison: { values: ['pen'] }, yes: ['Red pen', 'Pencil'], no: ['Car', 'Boat'] },
   exists: { comparison: {}, yes: ['A', 'B'], no: [] },
   'at-least': { comparison: { value: 500 }, yes: ['500', '900'], no: ['1', '499'] },
+  above: { comparison: { value: 500 }, yes: ['501', '900'], no: ['1', '500'] },
   below: { comparison: { value: 500 }, yes: ['1', '499'], no: ['500', '900'] },
 };
 
