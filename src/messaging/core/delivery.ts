@@ -21,6 +21,8 @@ export type Site = {
   readonly mechanism?: MechanismPolicy;
   /** The names of the workspaces that have to be authorized again. */
   readonly disconnected?: readonly string[];
+  /** All workspaces that no admin has removed, usable or not. */
+  readonly listed?: readonly SlackTeamId[];
   /** The usable workspaces, with the default one first. */
   readonly workspaces: readonly {
     readonly team: SlackTeamId;

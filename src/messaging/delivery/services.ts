@@ -77,7 +77,7 @@ export function createDeliveryServices(
       isInShadow: (id: string) => isInShadow(connection, id),
     }));
     const disconnected = all.filter((connection) => !isUsable(connection)).map(({ name }) => name);
-    return { mode: settings.delivery, mechanism, disconnected, workspaces };
+    return { mode: settings.delivery, mechanism, disconnected, workspaces, listed: all.map(({ team }) => team) };
   }
 
   /** The path of Baton's page for an email's link, in a product that the reader has. Readers from outside get none. */

@@ -17,8 +17,7 @@ const regenerateSecret = ({ sandbox }: Site): unknown => sandbox.slack.configure
 
 export const SLACK_WRITES: Writes = {
   'slack/delete': {
-    // The outcome can't be posted in the channel's thread.
-    'the default workspace': () => ({ input: { teamId: TEAM }, lost: 'channel-outcome' }),
+    'the default workspace': () => ({ input: { teamId: TEAM } }),
     async 'the only workspace of an approver'(site) {
       const announced = await site.ask('slack/open-requests', { teamId: RETAIL });
       const askedAgain = () => emailsTo(site, PEOPLE.dev.accountId, site.approvals.elsewhere);

@@ -1,3 +1,4 @@
+import type { Site } from '../delivery';
 import { channelRequestKey } from '../keys';
 import type { ChannelMessage, Notification, PlannedNotification, Reason } from '../model';
 import type { Snapshot } from '../notifier';
@@ -127,4 +128,11 @@ export function withThread(row: Notification, request: Notification | undefined)
   }
   const mayBePosted = request !== undefined && (request.claim !== undefined || reachesChannel(request));
   return mayBePosted ? row : { ...row, progress: { status: 'suppressed', reason: NOT_ASKED_IN_CHANNEL } };
+}
+
+/** A reply belongs to its thread. Once an admin has removed that workspace, it isn't a failure that they could fix. */
+export function dropIfThreadRemoved(row: Notification, { listed }: Site): Notification {
+  const isRemoved = row.slack !== undefined && listed?.includes(row.slack.team) === false;
+  if (!isRemoved || row.progress.status !== 'pending') return row;
+  return { ...row, progress: { status: 'suppressed', reason: 'thread-removed' } };
 }

@@ -24,6 +24,7 @@ const REASON_TEXTS: Record<string, string> = {
   'slack-email-unconfirmed': 'The Slack user hasn’t confirmed this person’s email address.',
   'not-connected': `No Slack workspace is connected. ${CONNECT}`,
   'workspace-gone': 'The Slack workspace in which this person was first asked was disconnected, so Baton asked again.',
+  'thread-removed': 'The request’s thread is in a Slack workspace that an admin has removed.',
   'person-not-resolved': 'Baton couldn’t look this person up in Slack.',
   'answer-not-seen': 'Baton got no confirmation. The message may have arrived, so it wasn’t repeated.',
   'too-many-attempts': 'All attempts failed.',

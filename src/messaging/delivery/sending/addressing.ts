@@ -2,7 +2,7 @@ import { type AccountId, type Instant, isExternal } from '../../../base/shared/b
 import type { People, SlackPair } from '../../../site/people/core/model';
 import { withAudience } from '../../core/channel/membership';
 import { withNoticeChannel } from '../../core/channel/notices';
-import { threadRequestOf, withThread } from '../../core/channel/replies';
+import { dropIfThreadRemoved, threadRequestOf, withThread } from '../../core/channel/replies';
 import { destinationOf, type FindRow, withChannel } from '../../core/channel/requests';
 import type { Site } from '../../core/delivery';
 import { withDisconnectedReason } from '../../core/failures/failure';
@@ -39,7 +39,8 @@ export function createAddresser(
   const destination = destinationOf(snapshot, planned, site);
   if (planned.kind === 'channel-request')
     return (row, at) => withAudience(withChannel(row, destination, at), audienceOf(planned, facts));
-  if (planned.kind === 'channel-outcome') return (row) => withThread(row, threadRequestOf(planned, existing));
+  if (planned.kind === 'channel-outcome')
+    return (row) => dropIfThreadRemoved(withThread(row, threadRequestOf(planned, existing)), site);
   if (isChannelNotice(planned)) return (row) => withNoticeChannel(row, snapshot.noticeChannel ?? {}, site);
 
   const slack = facts.externalsInSlack.get(notificationKey(snapshot.record, planned));
