@@ -70,7 +70,7 @@ it('counts the open requests before a workspace is removed', async () => {
 
   await pickInMenu(page, 'Lighthouse', 'Remove');
 
-  await page.getByText(/\d (request or offer is|requests and offers are) open there/).waitFor();
+  await page.getByText(/\d (request, offer, or notice is|requests, offers, and notices are) open there/).waitFor();
 });
 
 it('asks for the bot token in a revoked workspace’s card if no credentials are stored', async () => {

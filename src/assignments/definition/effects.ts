@@ -148,8 +148,8 @@ function workSentences(affected: readonly AffectedWork[], namesOf: NameList): re
   return [
     ...ifAny(
       takenBack.states.length,
-      `Baton takes # unstarted work item back from ${takenBack.names}, and routes it again.`,
-      `Baton takes # unstarted work items back from ${takenBack.names}, and routes them again.`,
+      `Baton takes # unstarted work item back from ${takenBack.names}, and routes it again. Jira keeps its assignee until someone else has it.`,
+      `Baton takes # unstarted work items back from ${takenBack.names}, and routes them again. Jira keeps their assignees until someone else has them.`,
     ),
     ...ifAny(
       takenBack.states.filter(wakesIfTakenBack).length,

@@ -35,7 +35,7 @@ describe('removing the person on call', () => {
 
     const confirmed = effectsIn(await night.after(save(night, night.incidents, WITHOUT_ANA)));
     expect(confirmed).toEqual([
-      'Baton takes 1 unstarted work item back from Ana, and routes it again.',
+      'Baton takes 1 unstarted work item back from Ana, and routes it again. Jira keeps its assignee until someone else has it.',
       'That includes 1 urgent work item, which can wake someone, like a new one.',
       '1 started work item stays with Ana, and the lead is asked who continues.',
       '1 open offer to Ana ends, and Baton looks for someone else.',
@@ -118,7 +118,9 @@ describe('removing the person on call', () => {
 
 describe('other changes of a pool', () => {
   const BY_DAY = { at: berlin(MONDAY, '10:00') };
-  const takenFrom = (name: string) => [`Baton takes 1 unstarted work item back from ${name}, and routes it again.`];
+  const takenFrom = (name: string) => [
+    `Baton takes 1 unstarted work item back from ${name}, and routes it again. Jira keeps its assignee until someone else has it.`,
+  ];
 
   it('need no confirmation if those who leave have no work from the pool, and no shifts', async () => {
     const night = await givenNight(BY_DAY);

@@ -118,7 +118,7 @@ export const slackTexts = {
         return isCut
           ? `Baton sends any open requests and offers again, ${way}.`
           : 'No requests or offers are open there.';
-      const what = count === 1 ? 'request or offer is' : 'requests and offers are';
+      const what = count === 1 ? 'request, offer, or notice is' : 'requests, offers, and notices are';
       return `${isCut ? 'At least ' : ''}${count} ${what} open there. Baton sends ${count === 1 ? 'it' : 'each'} again, ${way}.`;
     },
     removeText: 'Buttons in existing messages stop working. The app stays in Slack until someone removes it there.',
