@@ -3,6 +3,7 @@ import { DAY_MS, SKIP_CACHE } from '../../base/shared/durations';
 import { PermanentError } from '../../base/shared/errors';
 import type { AccountKinds } from '../../clients/atlassian/jira/people';
 import type { Notification } from '../../messaging/core/model';
+import { WORKSPACE_GONE } from '../../messaging/core/stranded';
 import { MISSES } from '../../site/people/person-cache';
 import type { Profile } from '../../site/people/profiles';
 import type { SlackViews } from '../linked-accounts/slack-views';
@@ -163,7 +164,10 @@ export function createRoster({ clock, profiles, notifications, people, jira, lis
       ({ accountId, status }) => status === 'active' && notFoundInSlack.includes(accountId),
     );
     const inSlack = await people.directory.find(emailed.map(({ accountId }) => accountId));
-    const withoutSlack = emailed.filter(({ accountId }) => inSlack.get(accountId)?.slack.type === 'none');
+    const withoutSlack = emailed.filter(({ accountId }) => {
+      const slack = inSlack.get(accountId)?.slack;
+      return slack?.type === 'none' && slack.reason !== 'not-connected';
+    });
     return { inactive, withoutSlack, unchecked, isCut: isCut || dependencies.isCut };
   }
 
@@ -181,7 +185,7 @@ export type PeopleRoster = ReturnType<typeof createRoster>;
 
 function wasEmailedForLackOfSlackUser({ progress }: Notification): boolean {
   if (progress.status !== 'fallen-back' || progress.reason === 'not-connected') return false;
-  return MISSES.some((reason) => reason === progress.reason);
+  return progress.reason === WORKSPACE_GONE || MISSES.some((reason) => reason === progress.reason);
 }
 
 function hasStatusFor(filter: PeopleFilter | undefined, account: Account): boolean {

@@ -92,6 +92,20 @@ describe('an open request', () => {
     expect(story.property()).toMatchObject({ state: 'approved' });
   });
 
+  it.each([
+    ['another workspace remains', [PEOPLE.ben.accountId]],
+    ['the site has no Slack any more', []],
+  ])('has Health name its emailed reader as unlinked only if that helps, when %s', async (_name, unlinked) => {
+    const story = await ask();
+    if (unlinked.length > 0) await connect(story, RETAIL, 'U0ADA0002');
+
+    await remove(story);
+    await story.settle(2);
+
+    const { withoutSlack } = accepted(await story.admin('people/attention'));
+    expect(withoutSlack.map(({ accountId }) => accountId)).toEqual(unlinked);
+  });
+
   it('is emailed if an undo reopens it after its workspace has gone', async () => {
     const story = await ask(step(['ben', 'cleo']));
     await story.decide('ben', 'approve');
