@@ -64,6 +64,8 @@ export function keepFocus(): void {
   });
   new MutationObserver(() => {
     if (document.activeElement !== document.body || path[0]?.isConnected !== false) return;
+    // The person may have moved on to the product's page around this frame.
+    if (!document.hasFocus()) return;
     const place = path.find((each) => each.isConnected && each.matches(FOCUS_CONTAINERS));
     if (place === undefined) return;
     if (!place.hasAttribute('tabindex')) place.tabIndex = -1;
