@@ -62,7 +62,6 @@ it('builds three steps from nothing by keyboard, within 200 words and 30 fields'
   async function finishStep(number: number, name: string, amount: string): Promise<void> {
     await addOption(card(`Step ${number}`), 'Only if…');
     await pick(page, 'Field', 'Amount');
-    await select('Comparison', 'is at least');
     await expect.poll(() => input('Number').inputValue()).toBe('');
     await typeInto(input('Number'), amount);
     await pickInMenu(page, `Step ${number}`, 'Rename');
