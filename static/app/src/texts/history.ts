@@ -4,7 +4,7 @@ import { somePeople } from './health';
 import { plural } from './plural';
 
 export const historyTexts = {
-  tabs: { timeline: 'Timeline', messages: 'Messages', export: 'Audit export' },
+  tabs: { timeline: 'Timeline', messages: 'Messages', export: 'Export' },
 
   search: {
     label: 'Search by name, email, key, link, title, or #channel',
