@@ -4,7 +4,15 @@ import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../../base/shared/durations';
 import type { MessageCounts } from '../contract';
 import { countHistoryTask } from '../tasks';
-import { COUNT_FILTERS, EXACT_UP_TO, MAX_PAGES, PAGE_SIZE, type RowReading, type RowDeps, readNewestRows } from './rows';
+import {
+  COUNT_FILTERS,
+  EXACT_UP_TO,
+  MAX_PAGES,
+  PAGE_SIZE,
+  type RowDeps,
+  type RowReading,
+  readNewestRows,
+} from './rows';
 import { COUNT_IDS, type StoredCount, storedCounts } from './stored-counts';
 import { loadUnsettled } from './unsettled';
 

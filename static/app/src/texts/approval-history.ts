@@ -6,5 +6,6 @@ export const approvalHistoryTexts = {
   save: 'Download CSV',
   columns: ['Time', 'What happened', 'Comment', 'Log id', 'Approved values'],
   messages: (count: number): string => `Messages (${count})`,
-  messagesCut: 'Some messages are missing here. A Jira admin can export all of them under History and audit, in Export.',
+  messagesCut:
+    'Some messages are missing here. A Jira admin can export all of them under History and audit, in Export.',
 };
