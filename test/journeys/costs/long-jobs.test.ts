@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { measured } from '../../../bench/usage';
+import { measured, sum } from '../../../bench/usage';
 import { HOUR_MS } from '../../../src/base/shared/durations';
 import { WHEN_CONNECTED } from '../../../src/messaging/core/progress';
 import { fillStore } from '../../support/fill-store';
@@ -80,8 +80,10 @@ it('finds a late update behind those of a disconnected workspace, without readin
     return JSON.stringify({ ...row, status: 'dead', dueAt: WHEN_CONNECTED, data: { ...data, ...late } });
   });
 
-  const { usage } = await measured(story.sandbox, () => story.settle(3));
+  const { invocations } = await measured(story.sandbox, () => story.settle(3));
 
   expect(story.stored('notification').filter(({ value }) => value.dueAt === WHEN_CONNECTED)).toHaveLength(400);
-  expect(usage.reads).toBeLessThan(130);
+  // History's hourly count runs in the same minutes.
+  const others = invocations.filter(({ about }) => about !== 'job history-counts' && about !== 'count-history');
+  expect(sum(others).reads).toBeLessThan(130);
 });
