@@ -113,14 +113,16 @@ it('checks again in the second week, also an approver who was asked by email', a
   expect(adasNotices(story)).toEqual(NEEDED);
 });
 
-it.each<[string, (story: Story) => void]>([
-  ['Baton can’t tell', ({ sandbox }) => sandbox.jira.letAppBrowseUsers(false)],
-  ['the approver has left the company', ({ sandbox }) => sandbox.jira.setActive(BEN, false)],
-])('doesn’t ask her to give access if %s', async (_cause, change) => {
+it.each<[string, (story: Story) => void, boolean]>([
+  ['Baton can’t tell', ({ sandbox }) => sandbox.jira.letAppBrowseUsers(false), true],
+  ['the approver has left the company', ({ sandbox }) => sandbox.jira.setActive(BEN, false), false],
+])('doesn’t ask her to give access if %s', async (_cause, change, canRemind) => {
   const story = await askBen();
   change(story);
 
-  await remind(story);
+  await story.hours(2);
+  expect((await story.act('ada', { type: 'remind', step: 0 })).ok).toBe(canRemind);
+  await story.settle(2);
   await passDays(story, 7);
 
   expect(adasNotices(story).join()).not.toContain('couldn’t open');

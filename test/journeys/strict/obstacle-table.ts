@@ -181,7 +181,7 @@ export const SITE_OBSTACLES: readonly SiteObstacle[] = [
     ...inSpace({ denied: ['view'] }),
     name: 'Baton is removed from the space',
     code: 'subject-gone',
-    cause: /lost access to its space|let Baton view the space/,
+    cause: /lost access to its space|permission to view the space/,
     stops: ALL,
   },
   ...([403, 404] as const).map(
