@@ -221,11 +221,13 @@ export function createEditing(deps: EditingDeps) {
     const state = await readSubject(input.subject, space, author);
     if (!state.ok) return refused(state.error, 'subject.id');
     const candidates = input.requester ? [input.requester] : [...likelyRequestersOf(state.value), author.accountId];
-    const requester = await findRequesterAmong(deps, candidates, draft.value.terms);
+    const [requester, owner, reviewed] = await Promise.all([
+      findRequesterAmong(deps, candidates, draft.value.terms),
+      resolveOwner(target, author),
+      resolveAndReview(draft.value, target),
+    ]);
     if (requester === undefined) return CANNOT_REQUEST;
 
-    const owner = await resolveOwner(target, author);
-    const reviewed = await resolveAndReview(draft.value, target);
     await confirmMatches(reviewed.draft, target, state.value);
     // With its own ID, a saved definition finds its earlier requests, which can keep its rule off.
     const unsaved = { ...reviewed.draft, ...UNSAVED, id: target.stored?.id ?? UNSAVED.id, owner, space };
