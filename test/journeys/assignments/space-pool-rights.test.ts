@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { UserApi } from '../../../src/app/contract';
 import { DAY_MS } from '../../../src/base/shared/durations';
 import { API_SCOPES, openApi } from '../../support/api-client';
+import { confirming } from '../../support/confirming';
 import { SPACE_ADMINS } from '../../support/space-admins';
 import { EVERYTHING, named, openSetupStory, SETUP, type SetupStory } from '../../support/space-pool';
 import { accepted, PEOPLE, type PersonName, RELEASES, TEAM } from '../../support/story';
@@ -150,7 +151,7 @@ describe('the calls about a pool', () => {
 
 describe('a member’s absence', () => {
   it.each(['ben', 'ada'] as const)('stays private and unchanged if %s added the member', async (by) => {
-    accepted(await edit(by, { people: named('ada') }));
+    accepted(await confirming((shown) => edit(by, { people: named('ada') }, shown)));
     accepted(await edit(by, { people: named('cleo', 'ada') }));
     await story.command('cleo', 'away until friday');
     const { own: id } = pools;
