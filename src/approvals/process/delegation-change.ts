@@ -1,10 +1,11 @@
 import type { Clock, TaskQueue } from '../../base/ports';
-import { type ApprovalId, type PersonId, toApprovalId } from '../../base/shared/brand';
+import { type ApprovalId, isExternal, type PersonId, toApprovalId } from '../../base/shared/brand';
 import { ConflictError, TransientError } from '../../base/shared/errors';
 import { inChunks } from '../../base/shared/parallel';
 import type { ErasedRow } from '../../features/module';
 import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';
 import type { NotificationStore } from '../../messaging/delivery/store';
+import type { Approval } from '../core/model';
 import { approversTask } from '../store/tasks';
 import type { ApprovalUpkeep } from './upkeep';
 
@@ -56,15 +57,17 @@ export function queueLookupsAfterErasure(
   rows: readonly ErasedRow[],
   afterSeconds: number,
 ): Promise<void> {
-  const open = rows.filter(
-    ({ entity, value }) => entity === 'approval' && Object(value).data?.approval?.status === 'pending',
-  );
+  const open = rows.filter(({ entity, value }) => entity === 'approval' && asksExternal(Object(value).data?.approval));
   return queueApproverLookups(
     queue,
     open.map(({ key }) => toApprovalId(key)),
     afterSeconds,
   );
 }
+
+/** If the address was matched to an account, no seat has changed, and a lookup would store that match again. */
+const asksExternal = (approval: Pick<Approval, 'status' | 'steps'> | undefined): boolean =>
+  approval?.status === 'pending' && approval.steps.some(({ approvers }) => approvers.some(({ id }) => isExternal(id)));
 
 const queueApproverLookups = (queue: TaskQueue, ids: readonly ApprovalId[], afterSeconds = 0): Promise<void> =>
   queue.pushAll(
