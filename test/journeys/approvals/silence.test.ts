@@ -251,14 +251,17 @@ describe('an outage', () => {
     expect([await stateAfter(20), await stateAfter(25 * 60)]).toEqual(['pending', 'expired']);
   });
 
-  it('is no reason to wait if the Slack app was removed, because the last call goes by email', async () => {
+  it('asks by email if the Slack app was removed, and doesn’t count the time in Slack as silence', async () => {
     await ask(step(['ben'], { deadline }));
     story.sandbox.faults.add([{ at: 'slack:*', kind: 'slack-error', error: 'account_inactive', times: 1_000_000 }]);
     await story.settle(40);
 
-    expect(story.mailsTo('ben').map(({ subject }) => subject)).toEqual([expect.stringContaining('still needed')]);
+    expect(story.mailsTo('ben').map(({ subject }) => subject)).toEqual([
+      expect.stringContaining('still needed'),
+      expect.stringContaining('Approval requested'),
+    ]);
     await story.settle(26);
-    expect((await story.approval()).state).toBe('approved');
+    expect((await story.approval()).state).toBe('expired');
   });
 
   it('gives more time if it keeps the last call from being sent', async () => {
