@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
-import { type Answer, answered } from '../../base/shared/answer';
+import { type Answer, answered, refused } from '../../base/shared/answer';
 import { normalizeText } from '../../base/shared/names';
+import { isErased } from '../../site/people/erased';
 import { call } from '../call';
 import { REASONS } from '../history/reasons';
 import { createSlackViews } from '../linked-accounts/slack-views';
@@ -20,6 +21,7 @@ const searchInput = z.object({
 });
 const identifyInput = z.object({ text: z.string().check(z.trim(), z.maxLength(1_000)) });
 
+const ERASED_ACCOUNT = 'This account was closed, and Baton has erased it. Its decisions now read “Former user”.';
 const NO_PLACES: PlacesView = { definitions: [], pools: [], rules: [], work: { items: [], more: 0 } };
 
 /** The calls behind the People page, a person's page, and the people rows in Health. */
@@ -59,6 +61,8 @@ export function createPersonCalls(services: Services, engines: readonly EngineWi
       access: 'admin',
       input: personInput,
       async run({ accountId: id }): Promise<Answer<PersonPageView>> {
+        // Jira still returns a closed account, and looking it up would store its name again.
+        if (await isErased(services.store, id)) return refused(ERASED_ACCOUNT);
         const account = await roster.fetchAccount(id);
         const [slackOf, absences] = await Promise.all([fetchSlackViews([id]), loadAbsenceViews(services, id)]);
         return answered({ ...account, slack: slackOf(id), absences });

@@ -30,6 +30,9 @@ export async function noteErased(store: DocumentStore, accounts: readonly string
   });
 }
 
+export const isErased = async (store: DocumentStore, account: AccountId): Promise<boolean> =>
+  (await ERASED.load(store)).data.checksums.includes(checksumOf(account));
+
 /** The erased accounts that appear in a value. `stored` must have been loaded with `ERASED.ref`. */
 export function erasedIn(value: unknown, stored: ReadonlyMap<string, unknown>): readonly AccountId[] {
   const checksums = new Set(ERASED.from(stored).data.checksums);

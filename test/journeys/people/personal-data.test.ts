@@ -67,6 +67,10 @@ describe('a closed account', () => {
     story.sandbox.closeAccount(ben.accountId);
     await days(5);
 
+    expect(await story.admin('person/get', { accountId: ben.accountId })).toMatchObject({
+      ok: false,
+      error: expect.stringContaining('erased'),
+    });
     expect([ben.accountId, ben.slack, 'Ben Castle'].flatMap(keysWith)).toEqual([]);
     expect(story.stored('audit')).toHaveLength(entries);
     expect(keysWith(cleo.accountId)).not.toEqual([]);
