@@ -5,7 +5,7 @@ import type { ItemView, SiteItem } from '../../../src/app/contract';
 import { DAY_MS } from '../../../src/base/shared/durations';
 import { parseSiteFile } from '../../../src/features/site-file/file-schema';
 import { ITEM_KINDS, type ItemKind } from '../../../src/features/site-file/section';
-import { listTurnedOn } from '../../../static/app/src/settings/site-file/turned-on';
+import { listTurnedOn, turnedOnNotes } from '../../../static/app/src/settings/site-file/turned-on';
 import { accepted, openStory, PEOPLE, RELEASES, type Story, step, TEAM, users } from '../../support/story';
 
 type Value = SiteItem['value'];
@@ -131,6 +131,12 @@ describe('the mark “Turns on”', () => {
     accepted(await story.admin('direct/save', { isOn: false }));
     accepted(await story.admin('routing/switch', { space: 'SHOP', isOn: false }));
     return () => story.sandbox.close();
+  });
+
+  it('comes with a note that says what goes live', async () => {
+    const rows = await preview(fileOfLiveSite().filter(({ kind }) => kind === 'pool' || kind === 'webhook'));
+
+    expect(rows.map((row) => turnedOnNotes(row, rows))).toEqual([['Turns on the pool Night.'], []]);
   });
 
   it('is on each item that turns something on, so that an import without those turns nothing on', async () => {

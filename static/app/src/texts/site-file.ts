@@ -1,5 +1,5 @@
 import type { MissingReference } from '../../../../src/app/contract';
-import { shortListParts } from '../../../../src/base/shared/format';
+import { listParts, shortListParts } from '../../../../src/base/shared/format';
 import { plural } from './plural';
 
 export const siteFileTexts = {
@@ -17,6 +17,7 @@ export const siteFileTexts = {
   preview: 'This is a preview. Nothing changes until you import.',
   turnsOn: (all: readonly string[]) => `This import turns on ${shortListParts(all).join('')}`,
   turnsOnHint: 'That takes effect at once. To prevent it, clear the items marked “Turns on”.',
+  turnsOnNote: (all: readonly string[]) => `Turns on ${listParts(all).join('')}.`,
   turnsOnMark: 'Turns on',
   nothing: 'There’s nothing to import.',
   imported: (count: number) => plural(count, 'Imported # item.', 'Imported # items.'),

@@ -13,7 +13,7 @@ import { type Column, Table } from '../../ui/table';
 import { unlessUnfinished } from '../../ui/unfinished';
 import { type ImportRow, isImportable, useRows } from './rows';
 import styles from './site-file.module.css';
-import { listTurnedOn } from './turned-on';
+import { listTurnedOn, turnedOnNotes } from './turned-on';
 
 const APPEARANCES = { new: 'new', changed: 'moved', same: 'default', blocked: 'removed', imported: 'success' } as const;
 
@@ -34,8 +34,12 @@ const columnsFor = (chosen: readonly ImportRow[]): readonly Column<ImportRow>[] 
   },
   {
     title: texts.columns.notes,
-    cell: ({ missing, notes }) =>
-      [...missing.map(({ kind, name }) => texts.missing[kind](name)), ...notes].map((text) => <p key={text}>{text}</p>),
+    cell: (row) =>
+      [
+        ...row.missing.map(({ kind, name }) => texts.missing[kind](name)),
+        ...(isImportable(row) ? turnedOnNotes(row, chosen) : []),
+        ...row.notes,
+      ].map((text) => <p key={text}>{text}</p>),
   },
 ];
 
