@@ -99,6 +99,21 @@ it('counts retries, rate limits and latency only once, and doesn’t report them
   expect(alerts()).toEqual([]);
 });
 
+it('leaves a resent message out of the latency', async () => {
+  await revokeMailKey(story);
+  story.sandbox.faults.add([{ at: POST, kind: 'slack-error', error: 'user_not_found' }]);
+  story.sandbox.faults.add([{ at: 'jira:POST /rest/api/3/issue/{id}/notify', kind: 'server-error', status: 400 }]);
+  await story.start('Launch');
+  await story.settle(20);
+
+  const keys = (await story.history('dead')).map(({ key }) => key);
+  expect(accepted(await story.admin('notifications/replay', { keys }))).toEqual({ queued: 1 });
+  await story.settle(1);
+
+  expect(story.requests('ben')).toHaveLength(1);
+  expect((await figures()).day.p90Ms ?? 0).toBeLessThan(600_000);
+});
+
 it('logs a late message with the correlation ID of its event', async () => {
   const info = vi.spyOn(console, 'info');
   story.sandbox.faults.add([{ at: POST, kind: 'rate-limited', retryAfterSeconds: 60 }]);

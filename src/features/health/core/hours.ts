@@ -4,6 +4,7 @@ import { HOUR_MS, hourOf, MINUTE_MS } from '../../../base/shared/durations';
 import { mergeHistograms, percentile } from '../../../base/shared/histogram';
 import { isMessage } from '../../../messaging/core/delivery';
 import { arrivalStatusOf, type Notification, type RowArrival } from '../../../messaging/core/model';
+import { WORKSPACE_GONE } from '../../../messaging/core/stranded';
 import type { CallsView, Counts, PeriodView } from '../contract';
 
 /** Each latency bucket is this many times as wide as the previous one, so percentiles are accurate to within 10%. */
@@ -17,6 +18,7 @@ export type CallHour = Pick<Hour, 'at' | 'retries' | 'rateLimits' | 'latencies'>
   storeLimitMinutes?: number;
 };
 export type CountedRow = Pick<Notification, 'kind' | 'createdAt' | 'cause' | 'retries' | 'rateLimits'> &
+  Pick<Notification, 'replayed' | 'directly' | 'lost' | 'former'> &
   RowArrival & {
     readonly sent?: { readonly at: Instant };
   };
@@ -47,7 +49,7 @@ function toHour(at: Instant, rows: readonly CountedRow[]): Hour {
   const count = (status: Notification['progress']['status']): number =>
     rows.filter((row) => arrivalStatusOf(row) === status).length;
   const latencies: Hour['latencies'] = {};
-  for (const { kind, sent, cause, createdAt } of rows) {
+  for (const { kind, sent, cause, createdAt } of rows.filter((row) => !wasSentAgain(row))) {
     // A digest isn't caused by an event, so it has no latency.
     if (sent === undefined || kind === 'digest') continue;
     const bucket = bucketOf(sent.at - (cause?.at ?? createdAt));
@@ -62,6 +64,15 @@ function toHour(at: Instant, rows: readonly CountedRow[]): Hour {
     rateLimits: sum(rows, ({ rateLimits = 0 }) => rateLimits),
     latencies,
   };
+}
+
+/** Whether `sent` has the time of a second delivery, which says nothing about how fast Baton answered the event. */
+function wasSentAgain({ sent, progress, replayed, directly, lost, former }: CountedRow): boolean {
+  // Send to Slack keeps the time of the earlier email.
+  const wasResent = replayed !== undefined && sent !== undefined && sent.at >= replayed.at;
+  const hasLostWorkspace = directly === WORKSPACE_GONE || ('reason' in progress && progress.reason === WORKSPACE_GONE);
+  const replacesEarlierPost = (lost ?? former) !== undefined;
+  return wasResent || hasLostWorkspace || replacesEarlierPost;
 }
 
 export function toCallHour(at: Instant, samples: readonly HealthSample[]): CallHour {
