@@ -1,3 +1,8 @@
+import type { ChannelUseView } from '../../../../src/app/contract';
+import { shortListParts } from '../../../../src/base/shared/format';
+
+const shortList = (items: readonly string[]): string => shortListParts(items).join('');
+
 export const slackTexts = {
   tabs: { general: 'General', history: 'Notification History' },
   what: 'the Slack connection',
@@ -120,6 +125,21 @@ export const slackTexts = {
           : 'No requests or offers are open there.';
       const what = count === 1 ? 'request, offer, or notice is' : 'requests, offers, and notices are';
       return `${isCut ? 'At least ' : ''}${count} ${what} open there. Baton sends ${count === 1 ? 'it' : 'each'} again, ${way}.`;
+    },
+    channelsInUse: 'the channels in use',
+    /** Empty if the workspace has no default channel, and no definition or pool posts there. */
+    lostChannels(all: readonly ChannelUseView[], teamId: string): string {
+      const channels = all.filter((channel) => channel.teamId === teamId);
+      const used = channels.filter(({ usedBy }) => usedBy.length > 0);
+      const users = [...new Set(used.flatMap(({ usedBy }) => usedBy))].map((name) => `“${name}”`);
+      const where = shortList(used.map(({ name }) => `#${name}`));
+      const defaultChannel = channels.find(({ isDefault }) => isDefault);
+      const sentences = [
+        users.length > 0 &&
+          `${shortList(users)} ${users.length === 1 ? 'posts' : 'post'} in ${where} there. People will get direct messages or emails instead.`,
+        defaultChannel && `The default channel, #${defaultChannel.name}, gets no more posts.`,
+      ];
+      return sentences.filter(Boolean).join(' ');
     },
     removeText: 'Buttons in existing messages stop working. The app stays in Slack until someone removes it there.',
     removed: (name: string) => `${name} removed`,

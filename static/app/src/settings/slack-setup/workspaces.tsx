@@ -168,6 +168,7 @@ function RemoveDialog({ connection: { teamId, name }, close }: DialogProps): Rea
     gcTime: 0,
     refetchOnWindowFocus: false,
   });
+  const channels = useQuery({ ...query('slack/channels-in-use'), staleTime: 0, refetchOnWindowFocus: false });
   return (
     <FormDialog
       title={texts.removeOf(name)}
@@ -179,6 +180,12 @@ function RemoveDialog({ connection: { teamId, name }, close }: DialogProps): Rea
     >
       <Answered query={openRequests} what={texts.openRequests}>
         {({ count, isCut }) => <p>{texts.askedAgain(count, isCut)}</p>}
+      </Answered>
+      <Answered query={channels} what={texts.channelsInUse}>
+        {(all) => {
+          const lost = texts.lostChannels(all, teamId);
+          return lost === '' ? null : <p>{lost}</p>;
+        }}
       </Answered>
       <p>{texts.removeText}</p>
       <Outcome change={remove} what={texts.notChanged} />
