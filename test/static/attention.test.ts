@@ -113,6 +113,7 @@ describe('the attention list', () => {
     ],
     ['ignores an undelivered message from a week ago', { dead: [dead('ben', NOW - 7 * DAY_MS)] }, undefined],
     ['ignores a failed copy of a Slack message', { dead: [{ ...dead('ben'), isCopy: true }] }, undefined],
+    ['ignores a message that is no longer needed', { dead: [{ ...dead('ben'), isOutdated: true }] }, undefined],
     ['ignores an undelivered message without a recipient', { dead: [dead(undefined)] }, undefined],
     [
       'announces the first deletion under the retention policy',

@@ -11,6 +11,7 @@ import {
   resultLineOf,
   shortTypeOf,
 } from '../../static/app/src/settings/history/labels';
+import { historyTexts } from '../../static/app/src/texts/history';
 
 const ROW: NotificationView = {
   key: 'row-1',
@@ -71,4 +72,12 @@ it.each<[string, Partial<NotificationRow>]>([
   ['Mentioned instead', { status: 'fallen-back', isMention: true }],
 ])('gives a message in the CSV file the result "%s"', (result, row) => {
   expect(csvResultOf({ ...ROW, ...row })).toBe(result);
+});
+
+it.each([
+  [{ workspace: 'Lighthouse' }, 'Slack channel: #team, in the workspace Lighthouse.'],
+  [{}, 'Slack channel: #team, in a removed workspace.'],
+  [{ user: { id: 'U1' } }, 'Slack user: U1, in a removed workspace.'],
+])('says where in Slack a message went: %j', (target, sentence) => {
+  expect(historyTexts.detail.inSlack(target, 'team')).toBe(sentence);
 });

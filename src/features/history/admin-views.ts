@@ -114,11 +114,11 @@ export function createAdminViews(deps: AdminViewDeps) {
   }
 
   async function buildDetail(
-    { row, obstacle, missingPost }: ReplayCheck,
+    { row, obstacle, missingPost, isOutdated }: ReplayCheck,
     view: NotificationRow,
   ): Promise<Omit<NotificationDetail, 'canSendToSlack'>> {
     const { sent, shadow, progress, updatedAt, replayed, slack } = row;
-    const advice = adviceFor(row, missingPost);
+    const advice = adviceFor(row, { missingPost, isOutdated });
     const [target, slackUrl] = await Promise.all([slack && deps.fetchSlackTarget(slack), deps.fetchSlackUrl(row)]);
     return {
       ...view,

@@ -54,8 +54,12 @@ export const pastReasonOf = (row: Notification, missingPost?: MissingPost): { re
     ? { reason: 'Baton couldn’t find this person in Slack then, but it can now.' }
     : undefined;
 
+/** `isOutdated` means that the reader no longer needs the message, so nothing is left to fix. */
+type Circumstances = { readonly missingPost?: MissingPost; readonly isOutdated?: boolean };
+
 /** Returns advice for an admin about a notification that wasn't delivered the usual way. */
-export function adviceFor(row: Notification, missingPost?: MissingPost): string | undefined {
+export function adviceFor(row: Notification, { missingPost, isOutdated }: Circumstances = {}): string | undefined {
+  if (isOutdated) return undefined;
   const { progress, route, isCopy } = row;
   if (!('reason' in progress)) {
     // Nothing went wrong, so only the choice of email may need explaining.

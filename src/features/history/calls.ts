@@ -14,7 +14,7 @@ import type { MessageCounts, MessagesPage, NotificationDetail, NotificationRow, 
 import type { LaterRequests, LaterSearch } from './engine';
 import { filterInput } from './filter';
 import { buildLaterView } from './later';
-import type { Replay } from './replay';
+import { isUndelivered, type Replay } from './replay';
 import { createHistorySearch, type HistorySearchDeps, toReplayFilter } from './search';
 import { CHOICES, type UnconfirmedResolver } from './unconfirmed';
 import { toNotificationView } from './view';
@@ -67,6 +67,13 @@ export function createHistoryCalls(deps: Deps) {
     return { rows, cursor };
   }
 
+  /** The keys of the missed messages that their readers no longer need. It asks the same check as Resend. */
+  async function findOutdated(rows: readonly Notification[]): Promise<ReadonlySet<string>> {
+    const keys = rows.filter((row) => isUndelivered(row) && !row.isDismissed).map((row) => row.key);
+    const checked = keys.length === 0 ? [] : await replay.check(keys);
+    return new Set(checked.filter(({ isOutdated }) => isOutdated).map(({ row }) => row.key));
+  }
+
   return {
     /** The short rows that Health shows, newest first. */
     'notifications/list': call({
@@ -78,9 +85,13 @@ export function createHistoryCalls(deps: Deps) {
         withoutTitles,
       }): Promise<Answer<{ rows: readonly NotificationView[]; cursor?: string }>> {
         const page = await listByStatus(status, cursor);
-        const details = await hidePageTitles(await engine.describe(page.rows), withoutTitles ? NO_NAMES : names);
+        const [described, outdated] = await Promise.all([engine.describe(page.rows), findOutdated(page.rows)]);
+        const details = await hidePageTitles(described, withoutTitles ? NO_NAMES : names);
         return answered({
-          rows: page.rows.map((row) => toNotificationView(row, words, details.get(row.key))),
+          rows: page.rows.map((row) => ({
+            ...toNotificationView(row, words, details.get(row.key)),
+            isOutdated: outdated.has(row.key) || undefined,
+          })),
           cursor: page.cursor,
         });
       },

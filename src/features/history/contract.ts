@@ -21,6 +21,8 @@ export type NotificationView = {
   isCopy?: boolean;
   /** An admin has marked the failure as handled. */
   isDismissed?: boolean;
+  /** Only in Health's list: the reader missed the message, but no longer needs it. */
+  isOutdated?: boolean;
   /** The marker that still shows the subject as "approved" because of this failure. */
   wrongMark?: string;
   attempts: number;
@@ -132,8 +134,8 @@ export type ReplayableRow = NotificationRow & {
 /** `text` is set only if the viewer can open every subject that the message mentions. */
 export type TranscriptView = { text?: readonly (string | { person: string })[]; isCut?: boolean };
 
-/** `user` is omitted for a channel, and their `name` if Slack doesn't give it. */
-export type SlackTargetView = { workspace: string; user?: { id: string; name?: string } };
+/** `user` is omitted for a channel, and their `name` if Slack doesn't give it. A removed `workspace` has no name. */
+export type SlackTargetView = { workspace?: string; user?: { id: string; name?: string } };
 
 export type NotificationDetail = ReplayableRow & {
   canResend: boolean;

@@ -71,6 +71,12 @@ const RESULT_STATUSES: Record<NonNullable<HistoryFilter['result']>, readonly Sta
 export const statusesOf = ({ result }: HistoryFilter): readonly Status[] | undefined =>
   result && RESULT_STATUSES[result];
 
+/** Which stored statuses to search. A sent message is stored as `dead` if its update has failed. */
+export function storedStatusesOf(filter: HistoryFilter): { status?: Status; statuses?: readonly Status[] } {
+  if (filter.status === 'sent') return { status: undefined, statuses: ['sent', 'dead'] };
+  return { status: filter.status, statuses: statusesOf(filter) };
+}
+
 /** Returns a predicate for the parts of a filter that no index covers. A row of an unknown product passes. */
 export const toRowFilter =
   (

@@ -4,13 +4,14 @@ import type { AccountId } from '../../base/shared/brand';
 import { isExternal } from '../../base/shared/brand';
 import { lazily, lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
-import { MAX_SINGLE_MESSAGES, type Notification } from '../../messaging/core/model';
+import { arrivalStatusOf, MAX_SINGLE_MESSAGES, type Notification } from '../../messaging/core/model';
 import { isPropertyLate } from '../../messaging/core/next-action';
 import type { Notifier } from '../../messaging/core/notifier';
 import {
   findReplayObstacle,
   isAfterSlackFailure,
   isMissingInSlack,
+  isStillNeeded,
   type MissingPost,
   markForSlackReplay,
   markReplayed,
@@ -37,6 +38,8 @@ export type ReplayCheck = {
   readonly obstacle: ReplayObstacle | undefined;
   /** Set for an open request that was emailed and can now be sent to Slack. An `unconfirmed` post may have arrived. */
   readonly missingPost: MissingPost | undefined;
+  /** Whether the row is a message that a person missed, and no longer needs. */
+  readonly isOutdated: boolean;
   readonly on?: SubjectKey;
 };
 
@@ -53,6 +56,10 @@ export type Replay = {
 
 export const canSendToSlack = ({ missingPost }: ReplayCheck, withUnconfirmed = false): boolean =>
   missingPost === 'refused' || (missingPost === 'unconfirmed' && withUnconfirmed);
+
+/** Whether the row is a message to a person that failed on every route. Digests and lists have no record. */
+export const isUndelivered = (row: Notification): boolean =>
+  row.recipient !== undefined && row.kind !== 'digest' && row.kind !== 'list' && arrivalStatusOf(row) === 'dead';
 
 const MAX_CONCURRENT = 8;
 
@@ -88,6 +95,7 @@ export function createReplay({
         row,
         obstacle,
         missingPost: canPostNow ? missingPost : undefined,
+        isOutdated: isUndelivered(row) && !isStillNeeded(row, snapshot),
         on: row.webhook?.subject ?? snapshot?.subject,
       };
     });

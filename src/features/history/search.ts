@@ -6,7 +6,7 @@ import type { NotificationSearch, SearchResult } from '../../messaging/delivery/
 import { NO_SUBJECT, type ViewerNames } from '../../site/subjects/access/viewer-names';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { NotificationPage } from './contract';
-import { type HistoryFilter, statusesOf, toRowFilter } from './filter';
+import { type HistoryFilter, storedStatusesOf, toRowFilter } from './filter';
 import type { Replay } from './replay';
 
 export type HistorySearchDeps = {
@@ -40,7 +40,7 @@ export function createHistorySearch(deps: HistorySearchDeps) {
     const narrow: RowTest = (row) => matches(row) && extraTest?.(row) !== false;
     const found = await search({
       ...filter,
-      statuses: statusesOf(filter),
+      ...storedStatusesOf(filter),
       records,
       hasNoRecipient: filter.channel !== undefined,
       narrow,

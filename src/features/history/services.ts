@@ -78,9 +78,9 @@ export async function openHistoryCalls(services: Services, engines: readonly Eng
   });
 }
 
-/** Falls back to IDs, because History is needed most while Slack is down or disconnected. */
+/** Falls back to the user's ID, because History is needed most while Slack is down or disconnected. */
 async function fetchSlackTarget({ people, log }: Services, { team, user }: SlackMessage): Promise<SlackTargetView> {
-  const workspace = (await people.workspaceNames()).get(team) ?? team;
+  const workspace = (await people.workspaceNames()).get(team);
   if (user === undefined) return { workspace };
   const member = await people.fetchMember({ team, user }).catch((error: unknown) => {
     if (!(error instanceof TransientError || error instanceof PermanentError)) throw error;

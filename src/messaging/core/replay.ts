@@ -51,9 +51,14 @@ export function findReplayObstacle(
   if (row.kind === 'effect' && snapshot?.isStale?.(row)) return 'action-ended';
   if (row.kind in NEVER_REPLAYED) return NEVER_REPLAYED[row.kind];
   if (mayHaveArrived(row, progress)) return 'may-have-arrived';
-  const isNeeded = snapshot !== undefined && snapshot.obsoleteReason(row) === undefined && !snapshot.isStale?.(row);
-  return isNeeded ? undefined : 'outdated';
+  return isStillNeeded(row, snapshot) ? undefined : 'outdated';
 }
+
+/** Whether the record still calls for the message. There is no snapshot once the record has been deleted. */
+export const isStillNeeded = (
+  row: Notification,
+  snapshot: Pick<Snapshot, 'obsoleteReason' | 'isStale'> | undefined,
+): boolean => snapshot !== undefined && snapshot.obsoleteReason(row) === undefined && !snapshot.isStale?.(row);
 
 /** Whether this is a webhook event that was held back because the webhook's owner couldn't open the subject. */
 const isWithheld = ({ progress }: Notification): boolean =>

@@ -105,6 +105,29 @@ describe('Replace everywhere', () => {
     expect(await start(story, places)).toMatchObject({ ok: false });
   });
 
+  it('leaves no advice in Health or History about a request that the replaced person missed', async () => {
+    const story = await openStory();
+    const { kvs, world, jira, faults } = story.sandbox;
+    await kvs.handle(world.site.installationId, '/api/v1/secret/delete', { key: 'mail' });
+    await story.define('Sign-off', [step(['ben'])]);
+    jira.hideProject('SHOP', [BEN]);
+    faults.add([{ at: 'slack:chat.postMessage', kind: 'slack-error', error: 'user_not_found' }]);
+    const { id } = await story.start('Sign-off');
+    await story.settle(2);
+    const missedBy = async () => (await story.history('dead')).filter(({ recipient }) => recipient === BEN);
+    const [missed] = await missedBy();
+    const detail = async () => accepted(await story.admin('notifications/get', { key: missed?.key }));
+    expect(missed?.isOutdated).toBeUndefined();
+    expect(await detail()).toMatchObject({ canResend: true, advice: expect.stringContaining('access') });
+
+    accepted(await start(story, [{ kind: 'approval', id }]));
+    await story.settle(1);
+
+    expect((await detail()).advice).toBeUndefined();
+    expect(await detail()).toMatchObject({ canResend: false, obstacle: 'The message is no longer needed.' });
+    expect(await missedBy()).toMatchObject([{ isOutdated: true }]);
+  });
+
   it.each([
     [[], []],
     [['payments'], ['payments']],

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { slackTexts } from '../../../static/app/src/texts/slack';
 import { choicesOf, clickFor } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, RELEASES, type Story, step, TEAM } from '../../support/story';
 
@@ -26,6 +27,7 @@ async function ask(only: object = step(['ben'])): Promise<Story> {
 }
 
 const countOpen = async ({ admin }: Story) => accepted(await admin('slack/open-requests', { teamId: TEAM }));
+const latencyMs = async ({ admin }: Story) => accepted(await admin('health/figures')).day.p90Ms ?? 0;
 
 describe('an open request', () => {
   it.each([
@@ -37,6 +39,7 @@ describe('an open request', () => {
     const story = await ask(step(['ben', 'cleo'], { delivery }));
     await story.decide('cleo', 'approve');
     expect(await countOpen(story)).toEqual({ count: 1, isCut: false });
+    await story.settle(5);
 
     await goAway(story);
     await story.settle(2);
@@ -44,6 +47,7 @@ describe('an open request', () => {
     await story.hours(2);
 
     expect([story.mailsTo('ben').length, story.mailsTo('cleo').length]).toEqual([1, 0]);
+    expect(await latencyMs(story)).toBeLessThan(60_000);
   });
 
   it.each([
@@ -79,9 +83,11 @@ describe('an open request', () => {
     await connect(story, RETAIL, 'U0ADA0002');
     await story.define('Go', [step(['ada'])]);
     await story.start('Go', { by: 'ben' });
+    await story.settle(5);
 
     await remove(story);
     await story.settle(2);
+    expect(await latencyMs(story)).toBeLessThan(60_000);
 
     const [request, ...others] = slack.messages(RETAIL);
     if (request === undefined) throw new Error('Ada wasn’t asked again');
@@ -184,6 +190,12 @@ it('counts a message whose update has failed as delivered', async () => {
   expect(await search({ status: 'dead' })).toEqual([]);
   expect(await search({ result: 'failed' })).not.toContainEqual(expect.objectContaining({ key: toBen?.key }));
   expect(await search({ result: 'delivered' })).toContainEqual(expect.objectContaining({ key: toBen?.key }));
+  expect(await search({ status: 'sent' })).toContainEqual(expect.objectContaining({ key: toBen?.key }));
+  expect(await search({ status: 'sent', person: toBen?.recipient })).toContainEqual(
+    expect.objectContaining({ key: toBen?.key }),
+  );
+  const { slack: target } = accepted(await story.admin('notifications/get', { key: toBen?.key }));
+  expect(target).toEqual({ user: { id: PEOPLE.ben.slack } });
   expect(accepted(await story.admin('health/figures')).day.total).toMatchObject({ failed: 0 });
 });
 
@@ -209,6 +221,24 @@ it('keeps the email and the later post in the audit log, each with its time, aft
   const [, emailedAt, postedAt] = /Sent by email on (.+?UTC),? and by direct message on (.+?UTC)/.exec(history) ?? [];
   expect(emailedAt).toBeDefined();
   expect(postedAt).not.toBe(emailedAt);
+});
+
+it('announces which definitions and pools lose their channel, and then emails their people', async () => {
+  const story = await openStory();
+  await story.define('Go', [step(['ben'], { delivery: IN_CHANNEL })]);
+  const people = [{ id: PEOPLE.dev.accountId }];
+  const channel = { ...IN_CHANNEL.channel, workspace: TEAM };
+  accepted(await story.admin('pools/save', { pool: { name: 'Night', lead: PEOPLE.ada.accountId, people, channel } }));
+  const channels = accepted(await story.admin('slack/channels-in-use'));
+  const { lostChannels } = slackTexts.workspaces;
+
+  expect(lostChannels(channels, TEAM)).toMatch(/“Go” and “Night” post in #releases there\. .* or emails instead/);
+  expect(lostChannels(channels, RETAIL)).toBe('');
+
+  await remove(story);
+  await story.start('Go');
+  await story.settle(2);
+  expect(story.mailsTo('ben')).toHaveLength(1);
 });
 
 it('shows no link to a Slack user of a removed workspace', async () => {

@@ -178,8 +178,9 @@ export const historyTexts = {
       emailed: (name: string): string => `${name} got an email instead`,
     },
     inSlack({ user, workspace }: SlackTargetView, channel?: string): string {
-      if (user === undefined) return `Slack channel: #${channel}, in the workspace ${workspace}.`;
-      return `Slack user: ${user.name ? `${user.name} (${user.id})` : user.id}, in the workspace ${workspace}.`;
+      const where = workspace === undefined ? 'a removed workspace' : `the workspace ${workspace}`;
+      if (user === undefined) return `Slack channel: #${channel}, in ${where}.`;
+      return `Slack user: ${user.name ? `${user.name} (${user.id})` : user.id}, in ${where}.`;
     },
     openInSlack: 'Open in Slack',
     onlyFor: (name: string): string => `Only ${name} can read it there.`,

@@ -238,8 +238,8 @@ function undeliveredItems(
   nameOf: (id: string) => string,
 ): AttentionItem[] {
   const recent = dead.filter(
-    ({ createdAt, recipient, isCopy, isDismissed }) =>
-      recipient !== undefined && !isCopy && !isDismissed && now - createdAt < RECENT_MS,
+    ({ createdAt, recipient, isCopy, isDismissed, isOutdated }) =>
+      recipient !== undefined && !isCopy && !isDismissed && !isOutdated && now - createdAt < RECENT_MS,
   );
   if (recent.length === 0) return [];
   const people = [...new Set(recent.flatMap(({ recipient }) => recipient ?? []))].map(nameOf);
