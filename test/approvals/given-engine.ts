@@ -24,10 +24,10 @@ import { createRights } from '../../src/site/subjects/access/rights';
 import type { Access } from '../../src/site/subjects/core/access';
 import type { PastState, SubjectKey, SubjectState } from '../../src/site/subjects/core/model';
 import { delegations as rulesBy } from '../site/people/given-delegations';
-import { ALL_ACTIVE } from '../support/active-definitions';
 import { ADA, BEN, decision, definition, notification, RITA, receipt, subjectState } from '../support/builders';
 import { fakeClock, fakeLog, fakeQueue, NO_CONFINEMENT, noWait } from '../support/fake-ports';
 import { createMemoryStore, type StoreInterceptor } from '../support/memory-store';
+import { ALL_REQUESTABLE } from '../support/requestable';
 import { sweptKeys } from '../support/swept';
 import { arrange, NO_BASELINES, upkeepWith } from '../support/upkeep';
 
@@ -177,7 +177,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
       approvals,
       definitions: { ...definitions, listByStartMode: automatic },
       upkeep: upkeep(),
-      marks: createMarks({ store, subjectIndex, definitions: ALL_ACTIVE }),
+      marks: createMarks({ store, subjectIndex, definitions: ALL_REQUESTABLE.definitions }),
       queries,
       queue,
       clock,

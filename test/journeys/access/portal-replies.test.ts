@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { measured } from '../../../bench/usage';
 import { CUSTOMER } from '../../../sandbox/world/service-desk';
+import { FOR_MARKETPLACE } from '../../support/licensed-manifest';
 import { ADDRESS_FIELD, askOutsider, OUTSIDE_STEP, OUTSIDERS } from '../../support/outsiders';
 import { portalOf, publicComments, raiseInPortal } from '../../support/portal';
 import { wordsOf } from '../../support/slack-reading';
@@ -9,7 +9,6 @@ import { accepted, PEOPLE, type Story, step } from '../../support/story';
 
 const UMA = CUSTOMER.accountId;
 const [ADA, CLEO, DEV] = [PEOPLE.ada.accountId, PEOPLE.cleo.accountId, PEOPLE.dev.accountId];
-const FOR_MARKETPLACE = readFileSync('manifest.yml', 'utf8').replace(/(licensing:\s+enabled:) false/, '$1 true');
 const WAITING = { name: 'Hardware', state: 'pending' };
 const WITH_TEAM = { ...WAITING, isStuck: true };
 const refusal = (words: string) => ({ ok: false, error: expect.stringContaining(words) });

@@ -1,10 +1,10 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { POLICIES } from '../../../sandbox/world/pages';
 import { accountId, slackUserId } from '../../../sandbox/world/world';
 import type { ApprovalView } from '../../../src/app/contract';
 import type { StartObstacle } from '../../../src/approvals/core/model';
 import { MAX_PAGE_MB } from '../../../src/site/subjects/core/model';
+import { FOR_MARKETPLACE } from '../../support/licensed-manifest';
 import { actionsOf, wordsOf } from '../../support/slack-reading';
 import { TEAM } from '../../support/story';
 import { type Options, openPolicy, PAGE, type Policy, PUBLISHED } from './policy';
@@ -21,8 +21,6 @@ type Obstacle = {
 
 const DEADLINE = { deadline: { dueInMinutes: 30 } };
 const VALIDITY = { validity: { days: 1 } };
-const AS_SHIPPED = readFileSync('manifest.yml', 'utf8');
-const FOR_MARKETPLACE = AS_SHIPPED.replace('licensing:\n    enabled: false', 'licensing:\n    enabled: true');
 const CHOSEN = { chosen: [{ step: 0, people: [accountId('ben')] }] };
 const ADA = accountId('ada');
 

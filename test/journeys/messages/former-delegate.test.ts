@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
+import { HOUR_MS } from '../../../src/base/shared/durations';
 import { wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, type Story, step } from '../../support/story';
 
 const { ada, ben, cleo, dev } = PEOPLE;
-const HOUR_MS = 3_600_000;
 
 async function saveAbsence(story: Story, to: string, id?: string) {
   const from = story.sandbox.clock.now();

@@ -2,6 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { afterEach, expect, it } from 'vitest';
 import type { Fault } from '../../../sandbox/faults';
 import type { World } from '../../../sandbox/world/world';
+import { connectWorkspace } from '../../support/connect-workspace';
 import { account, slackUser, worldWith } from '../../support/help-desk';
 import { accepted, openStory, RELEASES, type Story, step, TEAM } from '../../support/story';
 
@@ -54,16 +55,7 @@ function inBothWorkspaces(names: readonly string[]): World {
   return { ...world, workspaces };
 }
 
-async function connectRetail(): Promise<void> {
-  const { sandbox, admin } = story;
-  const { clientId, clientSecret, signingSecret } = sandbox.slack.app();
-  accepted(await admin('slack/save-app', { clientId, clientSecret, signingSecret }));
-  const { url, attempt, token } = accepted(await admin('slack/begin'));
-  await sandbox.webTrigger(sandbox.slack.authorize(url, { team: RETAIL, user: 'U0ADA0002', allow: true }), {
-    method: 'GET',
-  });
-  accepted(await admin('slack/claim', { attempt, token }));
-}
+const connectRetail = (): Promise<void> => connectWorkspace(story, RETAIL, 'U0ADA0002');
 
 async function linkAll(names: readonly string[]): Promise<void> {
   for (const name of names)

@@ -1,14 +1,10 @@
-import { readFileSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
 import type { UnroutedView } from '../../../src/assignments/unrouted/contract';
 import { DAY_MS } from '../../../src/base/shared/durations';
 import { givenDesk } from '../../assignments/router/given-desk';
 import { read } from '../../support/help-desk';
+import { AS_SHIPPED, FOR_MARKETPLACE } from '../../support/licensed-manifest';
 import { accepted, openStory, PEOPLE } from '../../support/story';
-
-const AS_SHIPPED = readFileSync('manifest.yml', 'utf8');
-/** The one change that docs/guides/deploy.md asks for before a listing. */
-const FOR_MARKETPLACE = AS_SHIPPED.replace('licensing:\n    enabled: false', 'licensing:\n    enabled: true');
 
 const STARTED = { outcome: 'succeeded', output: { state: 'pending' } };
 const REFUSED = { outcome: 'failed', errors: [expect.stringContaining('no active license')] };

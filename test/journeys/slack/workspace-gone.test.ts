@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { slackTexts } from '../../../static/app/src/texts/slack';
+import { exported } from '../../support/audit-export';
+import { connectWorkspace } from '../../support/connect-workspace';
 import { choicesOf, clickFor } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, RELEASES, type Story, step, TEAM } from '../../support/story';
 
@@ -9,14 +11,7 @@ const IN_CHANNEL = { mode: 'channel', workspace: TEAM, channel: { id: RELEASES, 
 const remove = async ({ admin }: Story) => accepted(await admin('slack/delete', { teamId: TEAM }));
 const revoke = async ({ sandbox }: Story) => sandbox.slack.revoke(TEAM);
 const uninstall = async ({ sandbox }: Story) => sandbox.slack.uninstall(TEAM);
-
-async function connect({ sandbox, admin }: Story, team = TEAM, user: string = PEOPLE.ada.slack): Promise<void> {
-  const { clientId, clientSecret, signingSecret } = sandbox.slack.app();
-  accepted(await admin('slack/save-app', { clientId, clientSecret, signingSecret }));
-  const { url, attempt, token } = accepted(await admin('slack/begin'));
-  await sandbox.webTrigger(sandbox.slack.authorize(url, { team, user, allow: true }), { method: 'GET' });
-  accepted(await admin('slack/claim', { attempt, token }));
-}
+const reconnect = (story: Story) => connectWorkspace(story, TEAM, PEOPLE.ada.slack);
 
 async function ask(only: object = step(['ben'])): Promise<Story> {
   const story = await openStory();
@@ -80,7 +75,7 @@ describe('an open request', () => {
   it('moves to another workspace, where its reader can decide', async () => {
     const story = await openStory();
     const { slack } = story.sandbox;
-    await connect(story, RETAIL, 'U0ADA0002');
+    await connectWorkspace(story, RETAIL, 'U0ADA0002');
     await story.define('Go', [step(['ada'])]);
     await story.start('Go', { by: 'ben' });
     await story.settle(5);
@@ -103,7 +98,7 @@ describe('an open request', () => {
     ['the site has no Slack any more', []],
   ])('has Health name its emailed reader as unlinked only if that helps, when %s', async (_name, unlinked) => {
     const story = await ask();
-    if (unlinked.length > 0) await connect(story, RETAIL, 'U0ADA0002');
+    if (unlinked.length > 0) await connectWorkspace(story, RETAIL, 'U0ADA0002');
 
     await remove(story);
     await story.settle(2);
@@ -137,7 +132,7 @@ describe('an open request', () => {
     await story.settle(2);
     expect(story.mailsTo('ben')).toHaveLength(1 - faults.length);
 
-    await connect(story);
+    await reconnect(story);
     await story.settle(1);
     await story.press('ben', 'approve');
 
@@ -207,7 +202,7 @@ it('keeps the email and the later post in the audit log, each with its time, aft
   await story.settle(1);
   const { id } = await story.start('Go');
   await story.settle(10);
-  await connect(story);
+  await reconnect(story);
   const keys = (await story.history('fallen-back')).map(({ key }) => key);
   accepted(await story.admin('notifications/send-to-slack', { keys }));
   await story.settle(2);
@@ -218,9 +213,12 @@ it('keeps the email and the later post in the audit log, each with its time, aft
   await story.settle(2);
 
   const history = JSON.stringify(await story.onItem('approvals/history', 'ada', { approvalId: id }));
-  const [, emailedAt, postedAt] = /Sent by email on (.+?UTC),? and by direct message on (.+?UTC)/.exec(history) ?? [];
-  expect(emailedAt).toBeDefined();
-  expect(postedAt).not.toBe(emailedAt);
+  const { text: file } = await exported(story, { format: 'html' });
+  for (const text of [history, file]) {
+    const [, emailedAt, postedAt] = /Sent by email on (.+?UTC),? and by direct message on (.+?UTC)/.exec(text) ?? [];
+    expect(emailedAt).toBeDefined();
+    expect(postedAt).not.toBe(emailedAt);
+  }
 });
 
 it('announces which definitions and pools lose their channel, and then emails their people', async () => {

@@ -5,10 +5,10 @@ import { approvalCodec } from '../../../../src/approvals/store/store';
 import { createSubjectIndex } from '../../../../src/approvals/store/subject-index';
 import type { Store } from '../../../../src/base/ports';
 import { toApprovalId } from '../../../../src/base/shared/brand';
-import { ALL_ACTIVE } from '../../../support/active-definitions';
 import { ADA, decision, definition, page, userStep } from '../../../support/builders';
 import { fakeClock, noWait, START } from '../../../support/fake-ports';
 import { createMemoryStore } from '../../../support/memory-store';
+import { ALL_REQUESTABLE } from '../../../support/requestable';
 import { played } from '../../../support/running-approvals';
 
 export const ALONE = definition({ steps: [userStep([ADA])] });
@@ -41,7 +41,8 @@ export function givenLists() {
     store,
     rowOf,
     stateOf: (n: number) => approvalCodec.parse(rowOf(n)).state,
-    marksOn: (own: Store = store) => createMarks({ store: own, subjectIndex, definitions: ALL_ACTIVE }),
+    marksOn: (own: Store = store) =>
+      createMarks({ store: own, subjectIndex, definitions: ALL_REQUESTABLE.definitions }),
 
     /** Stores an approval as the engine does, over any earlier state of it. */
     async save(state: Approval): Promise<void> {
