@@ -42,6 +42,7 @@ it.each<[string, Strictness, actions: readonly object[], firstPoints: number]>([
   expect(daily).toBeGreaterThan(0);
   expect(daily).toBeLessThanOrEqual(20);
   expect(first).toBeLessThanOrEqual(firstPoints);
+  expect(firstCauses).not.toEqual([]);
   expect(await causes()).toEqual(firstCauses);
 
   story.sandbox.jira.setStrictness('SHOP', {});

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { createPage } from '../../support/filled-space';
+import { POLICIES } from '../../support/filled-space';
 import { accepted, openStory, PEOPLE, type Place, SHOP_1, type Story, step } from '../../support/story';
 
 const [ADA, BEN, CLEO, DEV] = [PEOPLE.ada.accountId, PEOPLE.ben.accountId, PEOPLE.cleo.accountId, PEOPLE.dev.accountId];
@@ -17,8 +17,12 @@ afterAll(() => story.sandbox.close());
 const tryOn = (subject: Place, requester?: string) =>
   story.admin('definitions/dry-run', { definition, subject, requester });
 
+/** Ben creates the page, so that its creator, its owner, and the admin are different people. */
 async function createPageOf(owner: string): Promise<Place> {
-  const page = createPage(story, `Page of ${owner}`);
+  const page = {
+    kind: 'page',
+    id: story.sandbox.confluence.create({ spaceId: POLICIES, title: `Page of ${owner}`, text: 'Rules', by: BEN }),
+  } as const;
   await story.editPage(page.id, ADA, { owner });
   return page;
 }
@@ -38,8 +42,8 @@ it('tests a page as its owner', async () => {
   expect(accepted(await tryOn(await createPageOf(CLEO))).requester).toBe(CLEO);
 });
 
-it('passes over an owner who is deactivated', async () => {
-  expect(accepted(await tryOn(await createPageOf(DEV))).requester).toBe(ADA);
+it('tests a page as its creator if its owner is deactivated', async () => {
+  expect(accepted(await tryOn(await createPageOf(DEV))).requester).toBe(BEN);
 });
 
 it('tests as the person whom the admin chooses', async () => {

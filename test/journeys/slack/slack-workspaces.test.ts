@@ -61,7 +61,8 @@ it('doesn’t blame the token if Slack is down during the test', async () => {
 
   const texts = accepted(await admin('slack/check', { teamId: TEAM })).lines.map(({ text }) => text);
 
-  expect(texts.filter((text) => !text.includes('Slack didn’t answer'))).toEqual([]);
+  expect(texts).not.toEqual([]);
+  for (const text of texts) expect(text).toContain('Slack didn’t answer');
 });
 
 /** Asks Dev, who is only in the second workspace, in a channel of the first. */

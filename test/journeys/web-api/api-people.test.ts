@@ -134,14 +134,18 @@ it('lists the pools with their leads and members, a page at a time', async () =>
   expect([first.pools.length, second.pools.length, second.cursor]).toEqual([25, 1, undefined]);
 });
 
-it('asks for a repeat if only Slack could say whose an address is, and Slack is at its limit', async () => {
-  const { desk, api } = await given();
-  const start = (requester: string) => api.post('/v1/approvals', { ...START, requester });
-  desk.story.sandbox.faults.add([
-    { at: 'slack:users.lookupByEmail', kind: 'rate-limited', retryAfterSeconds: 60, times: 20 },
-  ]);
+const HIDDEN_ADDRESS = 'office7@example.com';
 
-  const { outcome, error } = await start('office7@example.com');
+it.each([
+  ['requester', '/v1/approvals', { ...START, requester: HIDDEN_ADDRESS }],
+  ['approver', '/v1/direct-requests', { subject: START.subject, approvers: [emailOf('bert'), HIDDEN_ADDRESS] }],
+])('asks for a repeat if only Slack could say who the %s is, and Slack is at its limit', async (_role, path, body) => {
+  const { desk, api } = await given();
+  const { faults } = desk.story.sandbox;
+  faults.add([{ at: 'slack:users.lookupByEmail', kind: 'rate-limited', retryAfterSeconds: 60, times: 20 }]);
+
+  const { outcome, error } = await api.post(path, body);
 
   expect([outcome, Object(error).message]).toEqual(['500 failed', expect.stringMatching(/Slack.*same request again/)]);
+  expect(desk.story.stored('approval')).toEqual([]);
 });

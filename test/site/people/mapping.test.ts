@@ -129,7 +129,9 @@ describe('an imported row', () => {
     const { judge, searched } = given({ places, emails: { ada: 'office7@lighthouse.example' } });
 
     expect(await judge(',office7@lighthouse.example,UADA,,')).toEqual(['link']);
-    expect(searched.slice(0, 3)).toEqual(['office7@lighthouse.example', 'office', 'ada stone']);
+    const forAccount = ['office7@lighthouse.example', 'office', 'ada stone'];
+    const forSlackUsersOwner = ['ada@lighthouse.example', 'ada', 'ada stone'];
+    expect(searched).toEqual([...forAccount, ...forSlackUsersOwner]);
   });
 
   it.each<[string, Partial<SlackMember>, string]>([
