@@ -43,6 +43,7 @@ describe('a new site', () => {
     await press(page, 'Approver');
     await page.getByRole('option', { name: 'Ben Castle' }).click();
     await page.getByText('2 approvals').waitFor();
+    await page.getByText('These counts are for all approvals. Your filters narrow only the list.').waitFor();
     await page.getByRole('checkbox', { name: 'Select all' }).check();
     await press(page, 'Reassign…');
     await choose(page, 'To', 'Dev Ellis');
@@ -88,6 +89,10 @@ describe('a site with many approvals', () => {
     const { page, sandbox } = opened;
     await page.goto(`${addressOf('my-approvals', sandbox, 'ada')}#/all`);
     await page.getByText('25 of 100+').waitFor();
+    const selectAll = page.getByRole('checkbox', { name: 'Select all 25 shown' });
+    await selectAll.press('Space');
+    await page.getByText('Only the rows that are shown are selected.').waitFor();
+    await selectAll.press('Space');
     await press(page, 'Show more');
     await page.getByText('50 of 100+').waitFor();
 

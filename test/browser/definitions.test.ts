@@ -112,6 +112,11 @@ it('leads to what an example leaves incomplete, and tests the draft beside the f
   await page.keyboard.press('Enter');
   const test = page.getByRole('region', { name: 'Test run' });
   await test.getByText('Cleo Dale').last().waitFor();
+  await test.getByRole('heading', { name: 'If Ada Brook requests it' }).waitFor();
+  await choose(page, 'Requester (optional)', 'Ben Castle');
+  await test.getByRole('heading', { name: 'If Ben Castle requests it' }).waitFor();
+  await page.locator('summary', { hasText: 'Block a workflow transition' }).press('Enter');
+  await page.getByText('add the rule “Approved in Baton” to the transition').waitFor();
   await press(page, 'Rename or describe');
   await page.getByLabel('Name', { exact: true }).fill('Acceptance');
   await test.getByText('You changed the definition since this test.').waitFor();

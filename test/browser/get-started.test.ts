@@ -180,8 +180,11 @@ it('explains each mistake and how to fix it, resumes after a reload, and works b
   await page.locator('input[value="SHOP-1"]').waitFor();
 
   await page.getByText('asks only you, and approves nothing').waitFor();
+  const sample = page.getByRole('figure', { name: 'Sample request in Slack' });
+  await sample.waitFor();
   await activate(page, 'Send test request');
   await shownByPoll(page.getByText('Select Approve in Slack.'));
+  expect(await sample.count()).toBe(0);
   await story.press('ada', 'approve');
   await shownByPoll(page.getByLabel('New signing secret', { exact: true }));
   await enter('New signing secret', signingSecret);

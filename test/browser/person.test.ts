@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { PEOPLE, step, storyOf } from '../support/story';
+import { accepted, PEOPLE, step, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { activate, pressOn } from './keys';
 import { addressOf, choose, dialogOn, pageForEach, press } from './page';
@@ -101,4 +101,45 @@ it('leads the stand-in of a requester who has left from My work to the replaceme
   await page.getByText('You can name someone else').waitFor();
   const link = page.getByRole('link', { name: 'Replace Cleo Dale' });
   expect(await link.getAttribute('href')).toMatch(/people\/.*cleo.*\/replace$/);
+});
+
+it('says whose Slack user it is, and links it to someone else only after a confirmation', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  const { ben, dev } = PEOPLE;
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/people/${encodeURIComponent(dev.accountId)}/slack`);
+  await page.getByRole('button', { name: /^Link/ }).press('Enter');
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('textbox').fill(ben.slack);
+
+  await press(page, 'Link account');
+  await dialog.getByText('This Slack user is Ben Castle’s').waitFor();
+  expect(story.stored('link')).toEqual([]);
+
+  await press(page, 'Link anyway');
+  await page.getByText('Account linked').waitFor();
+  expect(accepted(await story.admin('person/get', { accountId: dev.accountId })).slack.state).toBe('linked');
+});
+
+it('says that erasing the address of a deactivated colleague doesn’t erase her, and so does her page', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  const { accountId } = PEOPLE.cleo;
+  const people = `${addressOf('administration', sandbox, 'ada')}#/people`;
+  await story.define('Launch', [step(['cleo'])]);
+  await story.start('Launch');
+  await story.decide('cleo', 'approve');
+  sandbox.jira.setActive(accountId, false);
+  await page.goto(people);
+  await page.locator('summary', { hasText: 'Erase an approver without an account' }).press('Enter');
+  await page.getByLabel('Email address').fill('cleo@lighthouse.example');
+
+  await press(page, 'Show what it affects');
+
+  const dialog = page.getByRole('dialog');
+  await dialog.getByText('This won’t erase Cleo Dale').waitFor();
+  expect(await dialog.textContent()).not.toContain('Former user');
+  await press(page, 'Cancel');
+  await page.goto(`${people}/${encodeURIComponent(accountId)}`);
+  await page.getByText('To erase them, have the account closed.').waitFor();
 });

@@ -64,3 +64,17 @@ it('passes on only the checked skills of a leaver, and names the leaver in the p
   await page.getByText('In place of Ben Castle, who left').waitFor();
   expect(await page.getByText('Account deactivated').count()).toBe(0);
 });
+
+it('says in the preview that the successor becomes the requester', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  await story.define('Sign-off', [step(['dev'])]);
+  await story.start('Sign-off', { by: 'ben' });
+  await story.settle(1);
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/people/${encodeURIComponent(PEOPLE.ben.accountId)}`);
+  await press(page, 'Replace everywhere with…');
+
+  await choose(page, 'Replace with', 'Cleo Dale');
+
+  await page.getByText(/Cleo becomes the requester of SHOP-1\..*still name Ben as the first requester/).waitFor();
+});

@@ -6,7 +6,7 @@ import { type Checkout, openCheckout } from '../support/checkout';
 import { accepted, PEOPLE, step } from '../support/story';
 import { addWebhook, DEPLOYS } from '../support/webhooks';
 import { activate, button, confirm, pick, pickInMenu, typeInto } from './keys';
-import { addressOf, focusOn, holdCall, pageForEach } from './page';
+import { addressOf, focusOn, holdCall, pageForEach, press } from './page';
 import { atRest, dontWaitFor } from './rest';
 
 let company: Checkout;
@@ -347,4 +347,21 @@ describe('a menu whose action makes a call', () => {
     read.release();
     await busy.waitFor({ state: 'detached' });
   });
+});
+
+it('creates a definition once if the answer to its save is lost', async () => {
+  const file = { name: 'Travel', steps: [step(['ben'])] };
+  const buffer = Buffer.from(JSON.stringify(file));
+  const saves = await loseOnce('definitions/save', 'answer');
+  const page = await open('administration', 'approvals/new');
+  await page.getByText('Import a file').click();
+  await page.getByLabel('File (JSON)').setInputFiles({ name: 'travel.json', mimeType: 'application/json', buffer });
+  await press(page, 'Save');
+  await page.getByText('Couldn’t save').waitFor();
+
+  await press(page, 'Save');
+
+  await button(page, 'Edit Travel').waitFor();
+  const definitions = accepted(await company.admin('definitions/list'));
+  expect([saves.length, definitions.filter(({ name }) => name === file.name).length]).toEqual([2, 1]);
 });

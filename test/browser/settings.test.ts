@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { PEOPLE, storyOf, TEAM } from '../support/story';
+import { accepted, PEOPLE, RELEASES, storyOf, TEAM } from '../support/story';
 import { activate, pickInMenu, pressOn } from './keys';
 import { addressOf, focusOn, holdCall, pageForEach } from './page';
 import { shownByPoll } from './polls';
@@ -185,6 +185,35 @@ it('previews a file of linked accounts, imports it by keyboard, and lists people
   await pressOn(page.getByLabel('Not linked to Slack'), 'Space');
   await rows.filter({ hasText: 'Ben Castle' }).waitFor({ state: 'detached' });
   expect(await rows.filter({ hasText: 'Dev Ellis' }).textContent()).toMatch(/Gets email instead/);
+});
+
+it('names each pair in the preview of a file of links, and warns of someone else’s Slack user', async () => {
+  const page = await openTab('People');
+  const { ben, cleo, dev } = PEOPLE;
+  const buffer = Buffer.from(`accountId,slackUserId\n${dev.accountId},${ben.slack}\n${cleo.accountId},${cleo.slack}`);
+  await pressOn(page.locator('summary', { hasText: 'Import or export links' }));
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), activate(page, 'Import links')]);
+
+  await chooser.setFiles({ name: 'links.csv', mimeType: 'text/csv', buffer });
+
+  await page.getByRole('row', { name: /Dev Ellis Ben Castle This Slack user is Ben Castle’s/ }).waitFor();
+  await page.getByRole('row', { name: /Cleo Dale Cleo Dale$/ }).waitFor();
+  await page.getByRole('button', { name: 'Link 2 people' }).dblclick();
+  await page.getByText('Linked: 2. Linked before: 0.').waitFor();
+});
+
+it('says why a search finds no channel, and marks a default channel in shadow mode', async () => {
+  const { admin } = storyOf(opened.sandbox);
+  for (const call of ['slack/confirm-channel', 'slack/set-channel', 'slack/shadow-channel'] as const)
+    accepted(await admin(call, { teamId: TEAM, channel: RELEASES }));
+  const page = await openTab('Slack and email');
+
+  await page.getByText('This channel is in shadow mode').waitFor();
+  await page.getByRole('combobox', { name: 'Default channel' }).fill('board-only');
+  await page
+    .getByText(/\/invite, and search again\. Archived channels aren’t listed/)
+    .first()
+    .waitFor();
 });
 
 it('lists problems that need an administrator, with a link that works by keyboard', async () => {

@@ -40,18 +40,24 @@ it('leads from Team load to blocked work, and from a pool’s warning to the mem
   expect(await page.getByText('can’t check whether').count()).toBe(0);
 });
 
-it('shows a revoked token at once on a page that had just seen the workspace connected', async () => {
-  const page = await open('administration', 'slack');
-  await page.getByText('Connected', { exact: true }).waitFor();
-  opened.sandbox.slack.revoke(TEAM);
-  await opened.sandbox.travel(1_000);
+it.each([
+  ['health', 'Authorize again'],
+  ['get-started', 'Baton no longer has access to Lighthouse.'],
+])(
+  'shows a revoked token at once under %s, after a page had just seen the workspace connected',
+  async (route, text) => {
+    const page = await open('administration', 'slack');
+    await page.getByText('Connected', { exact: true }).waitFor();
+    opened.sandbox.slack.revoke(TEAM);
+    await opened.sandbox.travel(1_000);
 
-  await page.evaluate(() => {
-    location.hash = '#/health';
-  });
+    await page.evaluate((hash) => {
+      location.hash = hash;
+    }, `#/${route}`);
 
-  await page.getByText('Authorize again').first().waitFor({ timeout: 10_000 });
-});
+    await page.getByText(text).first().waitFor({ timeout: 10_000 });
+  },
+);
 
 it('lets the company authorize a revoked workspace again, and add another', async () => {
   opened.sandbox.slack.revoke(TEAM);

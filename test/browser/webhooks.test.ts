@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { step, storyOf } from '../support/story';
+import { SHOP_1, SHOP_2, step, storyOf } from '../support/story';
 import { addWebhook, DEPLOYS, eventsAt } from '../support/webhooks';
 import { activate, button, confirm, pickInMenu, pressOn, typeInto } from './keys';
 import { addressOf, focusOn, pageForEach, press } from './page';
@@ -98,5 +98,26 @@ it('shows that a host is no longer allowed, and links to the failed event', asyn
   await press(page, 'Allow');
   await page.getByText('Deploys received the test event').waitFor();
   await pickInMenu(page, 'Deploys', 'Show in History');
+  await page.getByRole('row', { name: /Deploys.*FAILED/ }).waitFor();
+});
+
+it('doesn’t call a webhook working while an event that it refused is still missing', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  await addWebhook(story, { events: ['approval.started'] });
+  for (const [status, place] of [
+    [422, SHOP_1],
+    [200, SHOP_2],
+  ] as const) {
+    sandbox.receiver.answer(status);
+    await story.start('Release approval', { place });
+    await story.settle(1);
+  }
+
+  await open();
+
+  await page.getByText('Missed events').waitFor();
+  await page.getByText('This webhook didn’t get 1 event. The receiver answered with status 422.').waitFor();
+  await press(page, 'Show failed events');
   await page.getByRole('row', { name: /Deploys.*FAILED/ }).waitFor();
 });

@@ -5,7 +5,7 @@ import { describeResults } from '../../static/app/src/all-approvals/bulk/result-
 import { runInChunks } from '../../static/app/src/all-approvals/bulk/run';
 import { formatAge, formatWait } from '../../static/app/src/all-approvals/duration';
 import { cellsOf } from '../../static/app/src/all-approvals/list/csv-cells';
-import { stateOf } from '../../static/app/src/all-approvals/list/row-text';
+import { stateOf, taskOf } from '../../static/app/src/all-approvals/list/row-text';
 import { headlineOf, rowsOf } from '../../static/app/src/all-approvals/times/rows';
 import { saveCsv } from '../../static/app/src/lists/export';
 import { allApprovalsTexts, bulkTexts } from '../../static/app/src/texts/all-approvals';
@@ -42,6 +42,12 @@ it('says when a row’s approval is final', () => {
   const { label } = stateOf({ ...row(1), state: 'provisional', finalAt: Date.now() + MINUTE_MS });
 
   expect(label).toMatch(/^Approved, final .*\d:\d\d/);
+});
+
+it('says that the people in a stuck row aren’t its approvers', () => {
+  const open = { task: 'unblock', steps: [], stepCount: 1 } as unknown as Parameters<typeof taskOf>[0];
+
+  expect(taskOf(open)).toContain('not to decide');
 });
 
 it('exports how a vote ended, and times only in UTC', () => {

@@ -131,6 +131,13 @@ describe('a pool draft', () => {
     ]);
   });
 
+  it('gives a name that is removed and added again its saved skills and share', () => {
+    const without = withDirectMembers(pool, [], pool.people);
+
+    expect(directMemberIds(without)).toEqual([]);
+    expect(withDirectMembers(without, ['sam'], pool.people).people).toContainEqual(sam);
+  });
+
   it('keeps a single entry when a group member is added directly', () => {
     expect(withDirectMembers(pool, ['tom'], []).people).toEqual([{ id: 'tom', skills: [], sharePercent: 100 }]);
   });
