@@ -1,10 +1,12 @@
 import * as z from 'zod/mini';
 import { type AppNames, DEFAULT_NAMES } from '../../base/app-names';
 import { retryWhileBusy } from '../../base/ledger/lease';
+import { isTimeUp } from '../../base/ledger/time-left';
 import { type Answer, answered, type RefusedAnswer } from '../../base/shared/answer';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { describeError, UnknownOutcomeError } from '../../base/shared/errors';
 import { err, ok, type Result } from '../../base/shared/result';
+import { isSameJson } from '../../base/shared/same-json';
 import {
   type CreatedSlackApp,
   createSlackApp,
@@ -25,6 +27,8 @@ import { createSlackSettings, type SlackCallDeps } from './settings';
 
 /** How long a creation counts as in progress. It is longer than a call can run. */
 const CREATION_MS = 60_000;
+/** How a second click waits for the first. */
+const POLLS = { count: 20, waitMs: 500 };
 
 /** The lengths are Slack's. https://docs.slack.dev/reference/app-manifest */
 /** A name that is left out stays as it is. */
@@ -41,6 +45,13 @@ const namesAfter = ({ appNames = DEFAULT_NAMES }: SlackSecrets, { name, command 
   command: command ?? appNames.command,
 });
 
+const isInProgress = ({ unfinishedApp }: SlackSecrets, at: Instant): boolean =>
+  unfinishedApp !== undefined && at < unfinishedApp.since + CREATION_MS;
+
+/** Only an app that Baton has created has an ID. */
+const hasCreated = ({ client, appNames }: SlackSecrets, names: AppNames): boolean =>
+  client?.appId !== undefined && isSameJson(appNames, names);
+
 /** Notes the creation before Slack is asked, so that neither a second click nor a lost answer leads to a second app. */
 function beginCreation(
   secrets: SlackSecrets,
@@ -48,10 +59,9 @@ function beginCreation(
   at: Instant,
   isAnother: boolean,
 ): Result<SlackSecrets, RefusedAnswer> {
-  const { unfinishedApp } = secrets;
   if (hasApp(secrets)) return err(APP_EXISTS);
-  if (unfinishedApp !== undefined && at < unfinishedApp.since + CREATION_MS) return err(JUST_REQUESTED);
-  if (unfinishedApp !== undefined && !isAnother) return err(UNCONFIRMED);
+  if (isInProgress(secrets, at)) return err(JUST_REQUESTED);
+  if (secrets.unfinishedApp !== undefined && !isAnother) return err(UNCONFIRMED);
   return ok({ ...secrets, appNames, unfinishedApp: { step: 'creation', since: at } });
 }
 
@@ -65,7 +75,7 @@ function withCreatedApp(secrets: SlackSecrets, app: CreatedSlackApp, at: Instant
  * of its owner's apps, so it is never stored, queued, or logged.
  */
 export function createAppCalls(deps: SlackCallDeps) {
-  const { web, connections, addresses, wait, log } = deps;
+  const { web, connections, addresses, clock, wait, log } = deps;
   const { view, change } = createSlackSettings(deps);
 
   /** Waits for concurrent changes instead of failing, because Slack returns a new app's credentials only once. */
@@ -80,7 +90,7 @@ export function createAppCalls(deps: SlackCallDeps) {
   async function create(token: string, names: AppNames, isAnother: boolean, by: AccountId): Promise<Answer<SlackView>> {
     const manifest = withoutEvents(appManifest(await addresses(), names));
     const begun = await changeWithRetry((secrets, at) => beginCreation(secrets, names, at, isAnother), by);
-    if (!begun.ok) return begun.error;
+    if (!begun.ok) return (await answerRepeat(token, names, by)) ?? begun.error;
     let app: CreatedSlackApp;
     try {
       app = await createSlackApp(web, token, manifest);
@@ -92,6 +102,22 @@ export function createAppCalls(deps: SlackCallDeps) {
     await changeWithRetry((secrets, at) => withCreatedApp(secrets, app, at), by);
     const [answer] = await Promise.all([update(token, names, by), trySetIcon(token, app.appId)]);
     return answer;
+  }
+
+  /** Succeeds if another call has created this app, and adds the events if that call couldn't. */
+  async function answerRepeat(token: string, names: AppNames, by: AccountId): Promise<Answer<SlackView> | undefined> {
+    const secrets = await waitForCreation();
+    if (!hasCreated(secrets, names)) return undefined;
+    return secrets.unfinishedApp === undefined ? view() : update(token, names, by);
+  }
+
+  /** Reads without the lease, which the other call needs in order to store the credentials. */
+  async function waitForCreation(): Promise<SlackSecrets> {
+    for (let polls = 0; ; polls += 1) {
+      const secrets = await connections.reload();
+      if (!isInProgress(secrets, clock.now()) || polls === POLLS.count || isTimeUp(clock)) return secrets;
+      await wait(POLLS.waitMs);
+    }
   }
 
   /** Only a new app gets the icon, so that an update keeps one that the company chose. */

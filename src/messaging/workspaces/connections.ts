@@ -37,6 +37,12 @@ export function createConnections({ store, clock, log, correlation }: Deps) {
 
   const all = (): Promise<SlackSecrets> => loadCached();
 
+  /** For a call that waits for another one's change. */
+  function reload(): Promise<SlackSecrets> {
+    loadCached = lazily(read);
+    return loadCached();
+  }
+
   /** The default workspace. */
   const loadDefault = async (): Promise<Connection | undefined> => defaultConnectionOf((await all()).connections);
 
@@ -108,6 +114,7 @@ export function createConnections({ store, clock, log, correlation }: Deps) {
 
   return {
     all,
+    reload,
     loadDefault,
     findByTeam,
     change,

@@ -1,5 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { FaultKind } from '../../../sandbox/faults';
+import { REAL_DURATIONS } from '../../../sandbox/forge/durations';
 import { accepted, openStory, PEOPLE, RELEASES, type Story, TEAM } from '../../support/story';
 
 const NAMES = { name: 'Okay EU', command: '/eu' };
@@ -91,13 +92,22 @@ describe('creating the Slack app', () => {
 
   it('asks Slack once for calls that come together or late', async () => {
     const { sandbox, admin } = await open();
+    sandbox.setDurations(REAL_DURATIONS);
 
     const answers = await Promise.all([admin('slack/create-app', INPUT), admin('slack/create-app', INPUT)]);
     sandbox.clock.advance(60_000);
 
-    expect(answers.filter(({ ok }) => ok)).toHaveLength(1);
-    expect(await admin('slack/create-app', { ...INPUT, isAnother: true })).toMatchObject(refusal('already has'));
-    expect(sandbox.slack.counts()[CREATE]).toBe(1);
+    answers.push(await admin('slack/create-app', { ...INPUT, isAnother: true }));
+
+    for (const answer of answers) expect(accepted(answer).app).toEqual({ ...NAMES, exists: true });
+    expect(await admin('slack/create-app', { ...INPUT, command: '/us' })).toMatchObject(refusal('already has'));
+    expect(sandbox.slack.counts()).toMatchObject({ [CREATE]: 1, [UPDATE]: 1 });
+  });
+
+  it('refuses if the site has an app that was made by hand', async () => {
+    const { admin } = await open({ isFresh: false });
+
+    expect(await admin('slack/create-app', { token: INPUT.token })).toMatchObject(refusal('already has'));
   });
 
   it.each([
@@ -119,18 +129,21 @@ describe('creating the Slack app', () => {
     accepted(await admin('slack/create-app', another));
   });
 
-  it('warns of missing events until an update adds them', async () => {
-    const { sandbox, admin } = await open();
-    sandbox.faults.add([{ at: `slack:${UPDATE}`, kind: 'timeout', effect: 'before' }]);
+  it.each(['slack/update-app', 'slack/create-app'] as const)(
+    'warns of missing events until %s adds them',
+    async (name) => {
+      const { sandbox, admin } = await open();
+      sandbox.faults.add([{ at: `slack:${UPDATE}`, kind: 'timeout', effect: 'before' }]);
 
-    expect(await admin('slack/create-app', INPUT)).toMatchObject(refusal('isn’t responding'));
-    expect(sandbox.slack.app().subscriptions).toEqual([]);
-    expect(accepted(await admin('slack/get')).warnings).toMatchObject([{ about: 'Slack app' }]);
+      expect(await admin('slack/create-app', INPUT)).toMatchObject(refusal('isn’t responding'));
+      expect(sandbox.slack.app().subscriptions).toEqual([]);
+      expect(accepted(await admin('slack/get')).warnings).toMatchObject([{ about: 'Slack app' }]);
 
-    expect(accepted(await admin('slack/update-app', INPUT)).warnings).toEqual([]);
-    expect(sandbox.slack.app().subscriptions).toContain('app_home_opened');
-    expect(sandbox.slack.counts()[CREATE]).toBe(1);
-  });
+      expect(accepted(await admin(name, INPUT)).warnings).toEqual([]);
+      expect(sandbox.slack.app().subscriptions).toContain('app_home_opened');
+      expect(sandbox.slack.counts()[CREATE]).toBe(1);
+    },
+  );
 });
 
 describe('updating the Slack app', () => {

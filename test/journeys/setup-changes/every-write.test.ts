@@ -4,7 +4,7 @@ import { givenApp } from '../../support/given-app';
 import { accepted } from '../../support/story';
 import { expectApprovalsCanEnd, expectWorkCanBeTaken, offeredInSlack } from './answers';
 import { APPROVAL_WRITES } from './approval-writes';
-import { NOT_PLAYED, OWN_CALLS, READS, REFUSED_READS, readInputOf } from './other-calls';
+import { OWN_CALLS, READS, REFUSED_READS, readInputOf } from './other-calls';
 import { toldSince } from './received';
 import { expectTrueHealth, expectTrueHistory } from './reports';
 import { ROUTING_WRITES } from './routing-writes';
@@ -24,8 +24,9 @@ const CASES = Object.entries(WRITES).flatMap(([name, cases]) =>
   })),
 );
 
-async function openSite(): Promise<Site> {
-  const site = await openBusySite();
+async function openSite(name?: keyof Api): Promise<Site> {
+  // Baton never forgets an app's credentials, and creates no second app.
+  const site = await openBusySite(name === 'slack/create-app' ? 'pasted-token' : 'credentials');
   onTestFinished(() => site.sandbox.close());
   return site;
 }
@@ -34,7 +35,7 @@ it('knows of every call whether it changes the setup', async () => {
   const { services } = givenApp().app;
   const tables = await gather(services.modules, (module) => module.calls?.(services));
   const declared = new Set(tables.flatMap((table) => Object.keys(table)));
-  const listed = [...Object.keys(WRITES), ...Object.keys(NOT_PLAYED), ...READS, ...OWN_CALLS];
+  const listed = [...Object.keys(WRITES), ...READS, ...OWN_CALLS];
 
   expect(listed.toSorted()).toEqual([...declared].toSorted());
 });
@@ -59,7 +60,7 @@ it('changes no setup in a call that is listed as a read', async () => {
 
 describe('open work goes on after', () => {
   it.for(CASES.map((each) => [`${each.name}: ${each.title}`, each] as const))('%s', async ([, { name, plan }]) => {
-    const site = await openSite();
+    const site = await openSite(name);
     const write = await plan(site);
     const { ends } = write;
     const changedAt = site.sandbox.clock.now();

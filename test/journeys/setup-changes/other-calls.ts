@@ -117,11 +117,6 @@ export const OWN_CALLS = namesOf({
   site: ['pause'],
 });
 
-/** Writes that can’t meet open work in Slack, each with its reason. */
-export const NOT_PLAYED = {
-  'slack/create-app': 'It is refused once the site has a Slack app. See admin/slack-app.test.ts.',
-};
-
 /** These reads need a long export, or a Jira space, so only their refusal is played. */
 export const REFUSED_READS: readonly string[] = ['audit/export-more', 'space-definitions/find-approvers'];
 

@@ -64,12 +64,15 @@ const world: World = {
   spaces: routingWorld.spaces.map((space) => ({ ...space, admins: [ADA] })),
 };
 
-let built: Promise<{ snapshot: Snapshot; work: OpenWork }> | undefined;
+/** What Baton has of the Slack app. With only a pasted token, the second workspace isn't connected. */
+type SlackApp = 'credentials' | 'pasted-token';
+
+const built: Partial<Record<SlackApp, Promise<{ snapshot: Snapshot; work: OpenWork }>>> = {};
 
 /** Builds the site once, and returns a copy of it. */
-export async function openBusySite(): Promise<Site> {
-  built ??= buildSite();
-  const { snapshot, work } = await built;
+export async function openBusySite(app: SlackApp = 'credentials'): Promise<Site> {
+  built[app] ??= buildSite(app);
+  const { snapshot, work } = await built[app];
   const sandbox = await createSandbox({ from: snapshot, log: () => {} });
   return { ...storyOf(sandbox), ...work, ...callsOf(sandbox) };
 }
@@ -81,14 +84,16 @@ export async function authorize({ sandbox, admin }: Story, team: string, user: s
   return { attempt, token };
 }
 
-async function buildSite(): Promise<{ snapshot: Snapshot; work: OpenWork }> {
+async function buildSite(app: SlackApp): Promise<{ snapshot: Snapshot; work: OpenWork }> {
   const story = await openCheckout({ world });
   const { sandbox, pool } = story;
   const { ask } = callsOf(sandbox);
 
-  const { clientId, clientSecret, signingSecret } = sandbox.slack.app();
-  await ask('slack/save-app', { clientId, clientSecret, signingSecret });
-  await ask('slack/claim', await authorize(story, RETAIL, 'U0ADA0002'));
+  if (app === 'credentials') {
+    const { clientId, clientSecret, signingSecret } = sandbox.slack.app();
+    await ask('slack/save-app', { clientId, clientSecret, signingSecret });
+    await ask('slack/claim', await authorize(story, RETAIL, 'U0ADA0002'));
+  }
   await ask('slack/confirm-channel', { teamId: TEAM, channel: RELEASES });
   await addWebhook(story);
 

@@ -1,4 +1,5 @@
 import { expect } from 'vitest';
+import { REAL_DURATIONS } from '../../../sandbox/forge/durations';
 import { SANDBOX_MAIL_KEY } from '../../../sandbox/mail/api';
 import { accountId } from '../../../sandbox/world/world';
 import { PEOPLE, RELEASES, TEAM } from '../../support/story';
@@ -42,6 +43,19 @@ export const SLACK_WRITES: Writes = {
     }),
   },
   'slack/check': { 'a workspace with open requests': () => ({ input: { teamId: TEAM } }) },
+  'slack/create-app': {
+    async 'after the only workspace was removed'({ ask, sandbox, settle }) {
+      await ask('slack/delete', { teamId: TEAM });
+      await settle(0.5);
+      // The second click waits for the first, so waiting has to take time.
+      sandbox.setDurations(REAL_DURATIONS);
+      return {
+        input: { token: CONFIGURATION_TOKEN },
+        count: () => sandbox.slack.counts()['apps.manifest.create'] ?? 0,
+        isSuccess: ({ app }) => app.exists && app.unfinished === undefined,
+      };
+    },
+  },
   'slack/update-app': { 'another command': () => ({ input: { token: CONFIGURATION_TOKEN, command: '/okay' } }) },
   'slack/save-names': { 'another name and command': () => ({ input: { name: 'Okay', command: '/okay' } }) },
   'slack/save-app': {
