@@ -10,10 +10,18 @@ import { inScope } from '../core/scope';
 import type { ApprovalServices } from '../services';
 import { existingTask } from '../store/tasks';
 import { auditLineOf, fetchRunNames } from './report';
-import { type ExistingRun, isUnderWay, lastTurn, runDocumentOf, runIn, type StopCause } from './stored-run';
+import {
+  type ExistingRun,
+  isStartedBy,
+  isUnderWay,
+  lastTurn,
+  runDocumentOf,
+  runIn,
+  type StopCause,
+} from './stored-run';
 
 type Actor = AccountId | 'system';
-type NewRun = Pick<ExistingRun, 'definitionId' | 'by' | 'perDay' | 'timeZone' | 'left'>;
+type NewRun = Pick<ExistingRun, 'definitionId' | 'by' | 'perDay' | 'timeZone' | 'left' | 'requestId'>;
 
 export type RunObstacle = Extract<
   StopCause,
@@ -53,7 +61,7 @@ export function createSpaceRun(services: ApprovalServices, spaceId: string) {
       const current = runIn(data);
       const updated = update(current);
       if (updated === undefined) return {};
-      const next: ExistingRun = { ...updated, v: 2 };
+      const next: ExistingRun = { ...updated, v: 3 };
       const startsOrEnds = current === undefined || isUnderWay(current) !== isUnderWay(next);
       const lines = startsOrEnds ? [auditLineOf(next, await fetchRunNames(services, spaceId, next))] : [];
       const isSaved = await document.save(store, { version, data: next }, changeWrites(services, by, lines));
@@ -100,16 +108,17 @@ export function createSpaceRun(services: ApprovalServices, spaceId: string) {
     stop,
     load: async (): Promise<ExistingRun | undefined> => runIn((await document.load(store)).data),
 
-    /** Returns undefined if the previous run is still under way. */
+    /** Returns undefined if the previous run is still under way, or came from the same click. */
     async start(run: NewRun): Promise<ExistingRun | undefined> {
       // The hourly job looks for runs only if `lastTurn` exists, so the site's first run creates it.
       const turn = await lastTurn.load(store);
       if (turn.version === 0) await lastTurn.update(services, 'system', (current) => current);
       return changeAndContinue(run.by, (previous) => {
         if (previous && isUnderWay(previous)) return undefined;
+        if (isStartedBy(previous, run.requestId)) return undefined;
         // `startedAt` identifies the run, so it must differ from that of the previous one.
         const startedAt = Math.max(clock.now(), (previous?.startedAt ?? 0) + 1);
-        return { ...run, v: 2, startedAt, started: 0, skipped: 0, nextAt: clock.now(), isStopped: false };
+        return { ...run, v: 3, startedAt, started: 0, skipped: 0, nextAt: clock.now(), isStopped: false };
       });
     },
 

@@ -24,10 +24,12 @@ const skipReason = z.enum(['unavailable', 'archived', 'condition', 'has-approval
 export type PageSkipCause = z.output<typeof skipReason>;
 
 const schema = z.object({
-  v: z.literal([1, 2]),
+  v: z.literal([1, 2, 3]),
   definitionId: z.pipe(z.string(), z.transform(toDefinitionId)),
   by: z.pipe(z.string(), z.transform(toAccountId)),
   startedAt: z.number(),
+  /** The click that began the run, by which a repeat is recognized even after the run has ended. */
+  requestId: z.optional(z.string()),
   perDay: z.number(),
   timeZone: z.string(),
   /** The IDs of the pages whose turn hasn't come yet. */
@@ -71,7 +73,10 @@ export const isUnderWay = ({ left, isStopped }: ExistingRun): boolean => left.le
 
 export const totalOf = ({ started, skipped, left }: ExistingRun): number => started + skipped + left.length;
 
-/** Whether `run` is what `wanted` has become, as when a start is sent again after a lost answer. */
+export const isStartedBy = (run: ExistingRun | undefined, requestId: string | undefined): boolean =>
+  requestId !== undefined && run?.requestId === requestId;
+
+/** Whether `run` is what `wanted` has become, as when it is started from two tabs. */
 export function isSameRun(
   run: ExistingRun,
   wanted: Pick<ExistingRun, 'by' | 'definitionId' | 'perDay' | 'left'>,

@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { type Answer, answered, type RefusedAnswer, refused } from '../../base/shared/answer';
 import { RUN_LIMITS } from '../../base/shared/size';
 import { loadWallClock } from '../../base/time/wall-clock';
-import { call } from '../../features/call';
+import { call, requestId } from '../../features/call';
 import type { Viewer } from '../../site/subjects/viewer';
 import type { OwningSpace } from '../core/owning-space';
 import type { ExistingPreview, ExistingProgress } from '../existing/contract';
@@ -25,6 +25,7 @@ const startInput = z.object({
     .check(z.minLength(1, 'must name a page'), z.maxLength(RUN_LIMITS.pages, 'must have at most 2,000 pages')),
   perDay: z.int(PER_DAY).check(z.gte(1, PER_DAY), z.lte(RUN_LIMITS.perDay, PER_DAY)),
   timeZone: z.optional(z.string().check(z.maxLength(100))),
+  requestId: z.optional(requestId),
 });
 
 const ONLY_PAGES = refused('Open Approvals from the sidebar of a Confluence space.');

@@ -219,6 +219,28 @@ it('refuses bad input, a second run, and everyone but the space’s admins', asy
 });
 
 describe('the end of a run', () => {
+  it.each([
+    ['done', 2],
+    ['stopped', 1],
+  ])(
+    'answers a repeated start with the run that is %s, and starts another only for a new click',
+    async (state, perDay) => {
+      book = await openHandbook(2);
+      const start = { definitionId: book.definitionId, ids: book.ids, perDay, requestId: 'first-click' };
+      await book.begin(perDay, start);
+      accepted(await book.ask('stop'));
+      await book.sandbox.drain();
+
+      expect(accepted(await book.ask('start', start))).toMatchObject({ state, started: perDay });
+      await book.nextDay();
+      expect(book.startedPages()).toHaveLength(perDay);
+      expect(await audited()).toHaveLength(2);
+      expect(accepted(await book.ask('start', { ...start, requestId: 'second-click' }))).toMatchObject({
+        state: 'running',
+      });
+    },
+  );
+
   it('cancels nothing at Stop, and leaves the rest to a new run', async () => {
     book = await openHandbook(3);
     expect(accepted(await book.ask('stop'))).toBeNull();
@@ -342,7 +364,7 @@ it('stores a run beside the definitions, but keeps it out of their list and the 
   expect(book.stored('definition').find(({ key }) => key === 'existing-40001')?.value).toMatchObject({
     state: 'existing',
     data: {
-      v: 2,
+      v: 3,
       definitionId: book.definitionId,
       by: CLEO,
       startedAt,

@@ -39,7 +39,7 @@ async function replaceEverywhere(site: Site, person: string) {
 async function planRun({ ask, define }: Site) {
   const definitionId = await define('Yearly review', [step(['dev'])]);
   const { pages } = await ask('existing/preview', { definitionId });
-  return { definitionId, ids: pages.map(({ id }) => id), perDay: 1 };
+  return { definitionId, ids: pages.map(({ id }) => id), perDay: 1, requestId };
 }
 
 export const APPROVAL_WRITES: Writes = {

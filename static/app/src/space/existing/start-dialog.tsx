@@ -2,7 +2,7 @@ import { skipToken, useQuery } from '@tanstack/react-query';
 import { type ReactElement, useId, useState } from 'react';
 import type { Answer, ExistingPreview, FirstStepView } from '../../../../../src/app/contract';
 import { RUN_LIMITS } from '../../../../../src/base/shared/size';
-import { ask, outdate, useChange } from '../../api';
+import { ask, outdate, useChangeOnce } from '../../api';
 import { existingTexts } from '../../texts/existing';
 import { DefinitionField } from '../../ui/definition-field';
 import { Answered, Empty, Outcome } from '../../ui/feedback';
@@ -28,7 +28,7 @@ export function StartDialog({ space, definitions, close }: Props): ReactElement 
     queryFn: definition ? () => readPages(definition.id) : skipToken,
     staleTime: Number.POSITIVE_INFINITY,
   });
-  const start = useChange('existing/start', { done: texts.done, updates: 'existing/progress' });
+  const start = useChangeOnce('existing/start', { done: texts.done, updates: 'existing/progress' });
 
   const perDay = /^[1-9]\d*$/.test(typed.trim()) && Number(typed) <= RUN_LIMITS.perDay ? Number(typed) : undefined;
   const pages = preview.data?.ok ? preview.data.value.pages : [];
