@@ -4,6 +4,7 @@ import { MINUTE_MS } from '../../base/shared/durations';
 import { NEVER } from '../../base/time/instant';
 import type { Delegations } from '../../site/people/delegations';
 import { spaceKeyOf } from '../core/assignment';
+import { isOffShift } from '../core/choose/team';
 import type { AssignabilityCheck } from '../definition/assignable';
 import type { Pools } from '../definition/pools';
 import { createRights } from '../definition/rights';
@@ -38,7 +39,7 @@ export async function fetchCandidates(
     deps.delegations.loadAbsences(people, routing?.pool),
     routing && deps.teams.load(routing.pool, spaceKeyOf(item)),
   ]);
-  const offShift = teamAt?.(now).members.filter(({ isWorking, layer }) => !isWorking && layer === undefined) ?? [];
+  const offShift = teamAt?.(now).members.filter(isOffShift) ?? [];
   const candidates = people.filter((id) => assignable.has(id));
   const absenceEndOf = (id: AccountId): Instant | undefined =>
     absences.get(id)?.find(({ from, until }) => from <= now && now < until)?.until;

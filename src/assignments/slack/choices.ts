@@ -4,7 +4,7 @@ import type { AccountId } from '../../base/shared/brand';
 import { plain } from '../../messaging/blocks/elements';
 import type { Profiles } from '../../site/people/profiles';
 import { spaceKeyOf } from '../core/assignment';
-import type { Team } from '../core/choose/team';
+import { isOffShift, type Team } from '../core/choose/team';
 import { isUsableIn } from '../core/choose/usable';
 import { canGetNewWork } from '../core/switches';
 import type { Pools } from '../definition/pools';
@@ -52,7 +52,10 @@ export async function buildDestinationOptions(
   ];
 }
 
-/** The options for the lead. Load and absence are shown as notes, and don't exclude anyone. */
+/**
+ * The options for the lead. Load and availability are notes, and don't exclude anyone. Being away and being off shift
+ * read the same, because the reader may not be allowed to see the person's absences.
+ */
 export async function buildAssigneeOptions(
   deps: FormChoiceDeps,
   assignments: readonly Assignment[],
@@ -62,9 +65,11 @@ export async function buildAssigneeOptions(
     deps.store,
     people.map(({ id }) => id),
   );
-  return people.map(({ id, name, capacity, isAway }) => {
+  return people.map((member) => {
+    const { id, name, capacity } = member;
+    const isAvailable = !member.isAway && !isOffShift(member);
     const load = `${workers.get(id)?.open.length ?? 0} of ${capacity} open`;
-    return option(`${WHO.person}${id}`, [name, load, ...(isAway ? ['not available'] : [])].join(' · '));
+    return option(`${WHO.person}${id}`, [name, load, ...(isAvailable ? [] : ['not available'])].join(' · '));
   });
 }
 

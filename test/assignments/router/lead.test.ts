@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
-import { berlin, OFFICE_HOURS, read } from '../../support/help-desk';
-import { accepted } from '../../support/story';
+import { berlin, OFFICE_HOURS, read, slackUser } from '../../support/help-desk';
+import { accepted, TEAM } from '../../support/story';
 import { ANA, BERT, CHLOE, DECLINE, EVA, givenDesk, LEA } from './given-desk';
 import { givenNight, HIGHEST } from './given-night';
 
@@ -33,6 +33,26 @@ async function givenLead(rule: object = {}) {
     deciders: () => ['lea', 'eva', 'bert', 'chloe'].filter((name) => desk.buttons(name).includes('assign')),
   };
 }
+
+describe('Assign… in Slack', () => {
+  it.each([
+    ['at work', '12:00', false, ''],
+    ['away', '12:00', true, ' · not available'],
+    ['off shift', '19:00', false, ' · not available'],
+  ])('lists a member who is %s without telling why they aren’t available', async (_state, time, isAway, note) => {
+    const pool = { people: [{ id: ANA }], summaries: 'off', hours: OFFICE_HOURS };
+    const desk = await givenDesk({ startAt: berlin(14, '10:30'), pool });
+    await desk.act(await desk.report(), 'ana', DECLINE);
+    const absence = { id: desk.poolId, person: ANA, until: berlin(18, '00:00') };
+    if (isAway) accepted(await desk.after(desk.call('lea', 'pools/set-away', absence)));
+    await desk.until(berlin(14, time));
+
+    await desk.press('lea', 'assign');
+
+    const { views } = desk.sandbox.slack.open({ team: TEAM, user: slackUser('lea') });
+    expect(JSON.stringify(views)).toContain(` · 0 of 10 open${note}"`);
+  });
+});
 
 describe('while the lead is away', () => {
   it('asks their delegate, who can assign the work', async () => {

@@ -138,3 +138,6 @@ export function withDecline(worker: Worker, itemId: string, until: Instant, at: 
   const declines = Object.entries({ ...worker.declined, [itemId]: until });
   return { ...worker, declined: Object.fromEntries(declines.filter(([, countsUntil]) => countsUntil > at)) };
 }
+
+/** Outside their working hours, and not on call. */
+export const isOffShift = ({ isWorking, layer }: Team['members'][number]): boolean => !isWorking && layer === undefined;
