@@ -5,6 +5,7 @@ import { loadWorkingTime } from '../../base/time/calendar';
 import type { Profiles } from '../../site/people/profiles';
 import { assignmentId, isStopped, nomineeOf, pagesIn } from '../core/assignment';
 import { effectOfLeaving, type LeavingEffect, wakesIfTakenBack } from '../core/choose/leaving';
+import { isPassedOn } from '../core/choose/resolve';
 import { availableAmong } from '../core/on-call/coverage';
 import { type Duty, type Rota, SHOWN_DAYS } from '../core/on-call/rotation';
 import { daysFrom, joinBy } from '../core/on-call/spans';
@@ -13,6 +14,7 @@ import type { Pool } from '../schema/pool-schema';
 import type { Schedules } from '../store/schedules';
 import { type AssignmentQueries, OPEN_LISTS, type StoredAssignment } from '../store/store';
 import { loadWorkers } from '../store/workers';
+import type { Tables } from './tables';
 import { teamAt } from './teams';
 
 /** Says what it will do to open work and to on-call shifts if members leave a pool, or if it is archived. */
@@ -82,11 +84,21 @@ export async function previewLeaving(
 }
 
 /** No rule uses a pool that can be archived, but it may have work from earlier rules, or work that was sent to it. */
-export async function previewArchiving(deps: EffectDeps, pool: Pool): Promise<readonly string[]> {
-  const [{ found, isCut }, rota] = await Promise.all([loadOpenWork(deps, pool.id), deps.schedules.loadRota(pool.id)]);
+export async function previewArchiving(
+  deps: EffectDeps & { tables: Pick<Tables, 'loadSpaces'> },
+  pool: Pool,
+): Promise<readonly string[]> {
+  const [{ found, isCut }, rota, spaces] = await Promise.all([
+    loadOpenWork(deps, pool.id),
+    deps.schedules.loadRota(pool.id),
+    deps.tables.loadSpaces(),
+  ]);
+  const versions = new Map(spaces.map(({ id, tableVersion }) => [id, tableVersion]));
   const open = found.map(({ state }) => state).filter((state) => state.closed === undefined && !isStopped(state));
   const held = open.filter(({ holder }) => holder !== undefined);
-  const searching = open.filter(({ holder, search }) => holder === undefined && search !== undefined);
+  const searching = open
+    .filter(({ holder, search }) => holder === undefined && search !== undefined)
+    .filter((state) => !isLeavingForNewRules(state, versions.get(state.item.space)));
   const offered = searching.filter((state) => nomineeOf(state) !== undefined);
   const duties = rota?.duties(daysFrom(deps.clock.now(), SHOWN_DAYS)) ?? [];
   const shifts = shiftsOf(
@@ -112,6 +124,15 @@ export async function previewArchiving(deps: EffectDeps, pool: Pool): Promise<re
       'The on-call schedule ends, with # shifts in the next four weeks.',
     ),
   ];
+}
+
+/**
+ * The router applies new rules a moment after they are saved. As they don't use the pool, it then takes every search
+ * out of it, archived or not, except those that a person has passed on.
+ */
+function isLeavingForNewRules({ search, matched, routing }: Assignment, version: number | undefined): boolean {
+  if (search === undefined || isPassedOn(search)) return false;
+  return (matched ?? routing)?.table !== version;
 }
 
 /** The index lags behind, so the people's loads add the work that they have just got. */

@@ -200,6 +200,10 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
         effects: await describeWorkLeftBehind(found, handover),
       };
     },
+    async describeEffects(id, handover) {
+      const found = await pools.load(id);
+      return found && describeWorkLeftBehind(found, handover);
+    },
     apply: (id, replacement) => retryOnConflict(`pool ${id}`, () => replaceInPool(id, replacement)),
   };
 

@@ -51,6 +51,7 @@ const awayInput = z.object({
 /** A new pool has no `existing`, and a pool of the site has no `space` that owns it. */
 type EditTarget = { existing?: Pool; revision?: number; space?: Project };
 type SavedPool = PoolView & Pick<RoutingCheck, 'warnings'>;
+type RefreshedPool = PoolView & { effects: readonly string[] };
 
 const LISTED_MEMBERS = 6;
 const WRITES_AT_ONCE = 8;
@@ -305,11 +306,11 @@ export function createPoolCalls(deps: SettingsDeps) {
       },
     }),
 
-    /** Looks up the members of the pool's groups again. */
+    /** Looks up the members of the pool's groups again. The daily lookup would drop those who left too, so nothing is confirmed. */
     'pools/refresh': call({
       access: 'shared',
       input: poolInput,
-      async run({ id }, caller): Promise<Answer<PoolView>> {
+      async run({ id }, caller): Promise<Answer<RefreshedPool>> {
         const editable = await loadEditable(caller, id);
         if (!editable.ok) return editable.error;
         const { pool } = editable.value;
@@ -321,8 +322,11 @@ export function createPoolCalls(deps: SettingsDeps) {
           pool.members.map((each) => each.id),
           SKIP_CACHE,
         );
-        await poolChanged(id);
-        return loadView(caller, id);
+        const members = ((await pools.load(id)) ?? pool).members.map((each) => each.id);
+        // The preview comes before the router moves the work, but its failure must not keep the router from doing so.
+        const effects = await previewLeaving(deps, pool, members).finally(() => poolChanged(id));
+        const view = await loadView(caller, id);
+        return view.ok ? answered({ ...view.value, effects: sentencesOf(effects) }) : view;
       },
     }),
 

@@ -1,10 +1,12 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
+import { isTimeUp } from '../../base/ledger/time-left';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { ACCOUNT_ID, type AccountId, toAccountId } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
 import { inParallel } from '../../base/shared/parallel';
 import { REPLACEMENT_LIMITS as LIMITS } from '../../base/shared/replacement-limits';
+import { isSameJson } from '../../base/shared/same-json';
 import { call, requestId } from '../call';
 import type { Services } from '../module';
 import type { FoundPlaces, PlaceCheck, PlaceName, PlaceRef, ReplacementView } from './contract';
@@ -33,16 +35,23 @@ const checkInput = z.object({
   to: account,
   places: z.array(z.object({ kind, id })).check(atMost(LIMITS.placesPerCheck)),
 });
+const texts = z.optional(z.array(z.string()));
 const startInput = z.object({
   person: account,
   to: account,
   reason: z.string().check(z.trim()),
-  /** `to` overrides the new person for that place. `skills` limits the skills that pass on in a pool. */
+  /**
+   * `to` overrides the new person for that place. In a pool, `skills` limits the skills that pass on, and `effects` are
+   * those that the preview has shown.
+   */
   places: z
-    .array(z.object({ kind, id, to: z.optional(account), skills: z.optional(z.array(z.string())) }))
+    .array(z.object({ kind, id, to: z.optional(account), skills: texts, effects: texts }))
     .check(atMost(LIMITS.places)),
+  /** The changed effects with which an earlier call was refused. */
+  confirmed: texts,
   requestId,
 });
+type StartInput = z.output<typeof startInput>;
 const runInput = z.object({ person: account, id });
 
 const MAX_CONCURRENT = 5;
@@ -52,6 +61,7 @@ const NOTICEABLE_MS = 20_000;
 
 const SAME_PERSON = refused('Choose someone other than the person you’re replacing.', 'to');
 const INACTIVE = refused('This person is deactivated, or is a portal customer. Choose someone else.', 'to');
+const CHANGED = refused('The open work has changed since the preview. Check the effects, and confirm again.');
 const NOT_STARTED = {
   running: refused('Baton is already replacing this person. Wait until it has finished, or stop it.'),
   used: refused('Baton has already made this replacement. Reload the page to see what is left.'),
@@ -80,6 +90,29 @@ export function createReplacementCalls(
     if (successors.includes(person)) return SAME_PERSON;
     const active = await profiles.fetchActiveStatus(successors, SKIP_CACHE);
     return successors.every((successor) => active.get(successor)) ? undefined : INACTIVE;
+  }
+
+  /** One text for each place whose effects differ from the preview. If the time runs out, the rest count as shown. */
+  async function describeChangedEffects({ person: from, to, places }: StartInput): Promise<readonly string[]> {
+    const replacers = await loadReplacers();
+    const changed = await inParallel(MAX_CONCURRENT, places, async (place) => {
+      if (place.effects === undefined || isTimeUp(clock)) return [];
+      const replacer = replacers.find(({ kind }) => kind === place.kind);
+      const effects = await replacer?.describeEffects?.(place.id, { from, to: place.to ?? to });
+      return effects === undefined || isSameJson(effects, place.effects) ? [] : [{ ...place, effects }];
+    });
+    const names = await fetchVisibleNames(changed.flat());
+    return changed.flat().flatMap((place) => {
+      const found = names.get(keyOf(place));
+      return found === undefined ? [] : [`${found.name}: ${place.effects.join(' ')}`];
+    });
+  }
+
+  async function askToConfirmAgain(input: StartInput): Promise<Answer<never> | undefined> {
+    const effects = await describeChangedEffects(input);
+    if (effects.length === 0 || isSameJson(effects, input.confirmed)) return undefined;
+    const isRepeat = (await runs.resume(input.person))?.id === runId(input.person, input.requestId);
+    return isRepeat ? undefined : { ...CHANGED, effects };
   }
 
   async function buildView(run: ReplacementRun): Promise<ReplacementView> {
@@ -162,17 +195,17 @@ export function createReplacementCalls(
       access: 'admin',
       input: startInput,
       limits: { places: LIMITS.places },
-      async run(
-        { person: from, to, reason, requestId, ...input },
-        { accountId: by },
-      ): Promise<Answer<ReplacementView>> {
+      async run(input, { accountId: by }): Promise<Answer<ReplacementView>> {
+        const { person: from, to, reason, requestId } = input;
         if (reason === '') return refused('Enter a reason.', 'reason');
         if (reason.length > LIMITS.reasonChars)
           return refused(`Shorten the reason to ${LIMITS.reasonChars} characters.`, 'reason');
-        const places = withoutDuplicates(input.places);
+        const places = withoutDuplicates(input.places).map(({ effects: _, ...place }) => place);
         if (places.length === 0) return refused('Choose at least one place.', 'places');
         const refusal = await checkSuccessors(from, [to, ...places.flatMap((place) => place.to ?? [])]);
         if (refusal !== undefined) return refusal;
+        const unconfirmed = await askToConfirmAgain(input);
+        if (unconfirmed !== undefined) return unconfirmed;
         const started = await runs.start({ id: runId(from, requestId), from, to, by, reason, places });
         return started.ok ? answered(await buildView(started.value)) : NOT_STARTED[started.error];
       },

@@ -28,6 +28,8 @@ export type Replacer = {
   findNames(ids: readonly string[]): Promise<ReadonlyMap<string, PlaceName>>;
   /** Called only if `findNames` returned the place and the new person's account is active. */
   check(id: string, handover: Handover): Promise<PlaceCheck>;
+  /** The `effects` of `check` alone, for a kind of place that has them. */
+  describeEffects?(id: string, handover: Handover): Promise<PlaceCheck['effects']>;
   /** Rechecks with fresh facts. Must be safe to retry, even after crashing halfway through. */
   apply(id: string, replacement: Replacement): Promise<PlaceResult>;
 };

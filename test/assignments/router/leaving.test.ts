@@ -171,6 +171,62 @@ describe('other changes of a pool', () => {
     ]);
   });
 
+  it('are confirmed again by Replace everywhere if they have changed since its preview', async () => {
+    const night = await givenNight(BY_DAY);
+    const id = await held(night, 'finn');
+    const places = [{ kind: 'pool', id: night.support, effects: [] }];
+    const input = { person: FINN, to: CHLOE, places, reason: 'Moves', requestId: 'request-1' };
+    const start = (more = {}) => night.after(night.story.admin('replacement/start', { ...input, ...more }));
+
+    const confirmed = effectsIn(await start());
+    expect(confirmed).toEqual([`Support: ${takenFrom('Finn').join(' ')}`]);
+    expect(night.state(id).holder?.id).toBe(FINN);
+
+    accepted(await start({ confirmed }));
+    await night.sandbox.travel(60_000);
+    expect(night.state(id).holder?.id).toBeUndefined();
+  });
+
+  it('need no second confirmation in Replace everywhere if they are as shown, or the call is a repeat', async () => {
+    const night = await givenNight(BY_DAY);
+    await held(night, 'finn');
+    const input = { person: FINN, to: CHLOE, reason: 'Moves', requestId: 'request-1' };
+    const start = (effects: readonly string[]) =>
+      night.story.admin('replacement/start', { ...input, places: [{ kind: 'pool', id: night.support, effects }] });
+
+    const { id } = accepted(await start(takenFrom('Finn')));
+    expect(accepted(await start([]))).toMatchObject({ id });
+  });
+
+  it('are reported by Refresh members', async () => {
+    const night = await givenNight({ ...BY_DAY, support: { people: [], groups: [SUPPORT_GROUP] } });
+    const id = await held(night, 'ana');
+    const refresh = async () => accepted(await night.after(night.story.admin('pools/refresh', { id: night.support })));
+    expect((await refresh()).effects).toEqual([]);
+    night.sandbox.jira.setMembers(SUPPORT_GROUP.id, [BERT]);
+
+    expect((await refresh()).effects).toEqual(takenFrom('Ana'));
+    await night.sandbox.travel(60_000);
+    expect(night.state(id).holder?.id).toBeUndefined();
+  });
+
+  it('count only the offers that outlast a change of the rules, when the pool is archived at once', async () => {
+    const night = await givenNight(BY_DAY);
+    const sent = await night.report();
+    accepted(await night.act(sent, 'lea', { type: 'reassign', pool: night.incidents, reason: 'Theirs' }));
+    const routed = await night.report(HIGHEST);
+    const asked = night.asked(sent);
+    const { space } = accepted(await night.story.admin('routing/get', { space: night.state(sent).item.space }));
+    const table = { rules: [{ name: 'Routine', strategy: 'round-robin', ...night.table.routine }] };
+    accepted(await night.story.admin('routing/save', { space: space?.key, version: space?.version, table }));
+
+    const confirmed = effectsIn(await night.story.admin('pools/archive', { id: night.incidents }));
+    expect(confirmed?.[0]).toMatch(/^1 offer stays open/);
+    accepted(await night.story.admin('pools/archive', { id: night.incidents, confirmed }));
+    await night.sandbox.travel(60_000);
+    expect([night.asked(sent), night.state(routed).routing?.pool]).toEqual([asked, night.support]);
+  });
+
   it('say what archiving does to the work and shifts that earlier rules left behind', async () => {
     const night = await givenNight(BY_DAY);
     const id = await held(night, 'ana', HIGHEST);

@@ -67,16 +67,10 @@ export const ROUTING_WRITES: Writes = {
       const { space, table } = await ask('routing/get', { space: 'SHOP' });
       const rules = table?.rules.map((rule) => ({ ...rule, pool: night.id }));
       await ask('routing/save', { space: 'SHOP', version: space?.version, table: { rules } });
-      await site.settle(0.5);
       const confirmed = await fetchEffects(site, 'pools/archive', { id: pool });
-      const asked = offeredInSlack(site, site.offer);
-      const stillInPool = [site.offer, site.incident].filter((work) => !offeredInSlack(site, work).includes(TOM));
-      expect(Number(/^(\d+) offers? stays? open/.exec(confirmed[0] ?? '')?.[1] ?? 0)).toBe(stillInPool.length);
-      return {
-        by: 'lena',
-        input: { id: pool, confirmed },
-        check: () => expect(offeredInSlack(site, site.offer)).toEqual(asked),
-      };
+      const announced = Number(/(\d+) offers? stays? open/.exec(confirmed.join())?.[1] ?? 0);
+      const stillInPool = () => [site.offer, site.incident].filter((work) => !offeredInSlack(site, work).includes(TOM));
+      return { by: 'lena', input: { id: pool, confirmed }, check: () => expect(stillInPool()).toHaveLength(announced) };
     },
   },
   'pools/refresh': {

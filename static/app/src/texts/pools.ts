@@ -97,6 +97,7 @@ export const poolTexts = {
   refresh: 'Refresh members',
   refreshFailed: 'Couldn’t refresh the members',
   refreshed: (pool: string, size: number) => `${pool} has ${plural(size, '# member', '# members')}`,
+  membersLeft: 'People have left the pool’s groups',
   readOnly: (lead: string) => `${lead} leads this pool and can change it.`,
   ofSpace: (lead: string) => `${lead} leads this pool. The admins of its space can change it.`,
   ledBy: (lead: string) => `Led by ${lead}`,

@@ -14,7 +14,7 @@ import { FormDialog } from '../../ui/form-dialog';
 import { Menu } from '../../ui/menu';
 import { Notice } from '../notice';
 import styles from '../routing.module.css';
-import { effectsIn, OutcomeOrEffects } from './effects';
+import { Effects, effectsIn, OutcomeOrEffects } from './effects';
 import { LoadBars } from './load-bars';
 import { Members } from './members';
 import { POOL_READS } from './pool-reads';
@@ -57,6 +57,7 @@ function EditablePool({ pool, draft, isJiraAdmin }: EditableProps & Pick<Props, 
     done: ({ name, size }) => texts.refreshed(name, size),
     outdates: [...POOL_READS, 'pools/check'],
   });
+  const effects = refresh.data?.ok ? refresh.data.value.effects : [];
   const facts = [
     texts.ledBy(nameOf(lead)),
     draft.hours === undefined ? texts.anyTime : describeHours(draft.hours),
@@ -80,6 +81,7 @@ function EditablePool({ pool, draft, isJiraAdmin }: EditableProps & Pick<Props, 
         ? check.value.warnings.map(({ field, text }) => <Notice key={`${field} ${text}`} text={text} />)
         : null}
       <Outcome change={refresh} what={texts.refreshFailed} />
+      {effects.length === 0 ? null : <Effects title={texts.membersLeft} effects={effects} />}
       <Members pool={pool} isJiraAdmin={isJiraAdmin} />
       {isArchiving ? <ArchiveDialog pool={pool} close={() => setArchiving(false)} /> : null}
     </>

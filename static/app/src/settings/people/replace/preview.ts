@@ -43,7 +43,7 @@ export type Preview = {
   readonly conflicts: readonly Conflict[];
   readonly skillChoices: readonly SkillChoice[];
   /** What the button sends. */
-  readonly wanted: readonly (PlaceRef & { to?: string; skills?: string[] })[];
+  readonly wanted: readonly (PlaceRef & { to?: string; skills?: string[]; effects?: readonly string[] })[];
 };
 
 export const keyOf = ({ kind, id }: PlaceRef): string => `${kind}:${id}`;
@@ -84,6 +84,8 @@ export function previewOf(
       id,
       to: other?.accountId,
       skills: kind === 'pool' ? options.flatMap(({ key, skill }) => (skills.has(key) ? [skill] : [])) : undefined,
+      effects:
+        kind === 'pool' ? (taken.find((place) => place.kind === kind && place.id === id)?.effects ?? []) : undefined,
     })),
   };
 }

@@ -8,9 +8,10 @@ import { firstNameOf, fullNameOf } from '../../../people/account';
 import { PersonPicker } from '../../../people/people-picker';
 import type { ShownPerson } from '../../../people/person';
 import { reasonOf } from '../../../retries';
+import { effectsIn, OutcomeOrEffects } from '../../../routing/pools/effects';
 import { replaceTexts as texts } from '../../../texts/replace';
 import { sharedTexts } from '../../../texts/shared';
-import { Answered, Loaded, Outcome } from '../../../ui/feedback';
+import { Answered, Loaded } from '../../../ui/feedback';
 import { FormDialog } from '../../../ui/form-dialog';
 import { Status } from '../../../ui/status';
 import { TextField } from '../../../ui/text-field';
@@ -59,7 +60,7 @@ export function ReplaceDialog({ person, close }: Props): ReactElement {
       document.getElementById(REASON_ID)?.focus();
       return;
     }
-    begin({ person: person.accountId, to: to.accountId, reason, places: wanted });
+    begin({ person: person.accountId, to: to.accountId, reason, places: wanted, confirmed: effectsIn(start.data) });
   }
 
   const pair = { from, to: shortNameOf(to, from) };
@@ -126,7 +127,7 @@ export function ReplaceDialog({ person, close }: Props): ReactElement {
           />
         ))}
         <Notes hidden={hidden} cutAt={isCut ? places.length : undefined} from={from} />
-        <Outcome change={start} what={texts.failed} />
+        <OutcomeOrEffects change={start} what={texts.failed} />
       </div>
     </FormDialog>
   );
