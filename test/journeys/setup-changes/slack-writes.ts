@@ -24,7 +24,7 @@ export const SLACK_WRITES: Writes = {
       const askedAgain = () => emailsTo(site, PEOPLE.dev.accountId, site.approvals.elsewhere);
       return {
         input: { teamId: RETAIL },
-        check: () => expect(announced).toMatchObject({ count: askedAgain().length }),
+        check: () => expect([announced.count, askedAgain().length]).toEqual([1, 1]),
       };
     },
   },
