@@ -45,7 +45,7 @@ const FLOORS = {
     '^(src/approvals/(?:overview|history|existing)/)',
     '^(src/approvals/(?:panel|settings|people)/)',
     '^(src/approvals/(?:slack|web-api|workflow|macro)/)',
-    '^src/approvals/(?:module|relay|subject-sync|notifier|calls|background|integrations)\\.ts$',
+    '^src/approvals/(?:module|relay|subject-sync|crowd-pace|notifier|calls|background|integrations)\\.ts$',
   ],
   assignments: [
     '^src/assignments/(?:schema|core)/',

@@ -1,6 +1,6 @@
 import { createRelay } from '../base/ledger/relay';
 import { causedBy, pendingCorrelation } from '../base/ledger/tracing';
-import type { PersonId } from '../base/shared/brand';
+import type { ApprovalId, PersonId } from '../base/shared/brand';
 import { lazily } from '../base/shared/lazily';
 import { alongside } from '../base/shared/parallel';
 import type { ApprovalListener } from '../features/approval-facts';
@@ -19,6 +19,7 @@ import type { Approval } from './core/model';
 import { awaitsRevision } from './core/turns/edit-state';
 import { scriptVerdictOf } from './core/verdict/for-scripts';
 import { labelsOfSeries } from './core/verdict/label-state';
+import { isCausedByEdit, turnOf } from './crowd-pace';
 import { LABELS_WRITE, PROPERTY_WRITE } from './notify/keys';
 import { newsRowsOf, planNews } from './notify/news/plan';
 import { claimAddressNotices, claimDelegateNotices } from './notify/planning/delegate-notices';
@@ -36,7 +37,14 @@ import { markSeries } from './process/series-marks';
 import type { ApprovalServices } from './services';
 import { toAuditEntry } from './store/entries';
 import type { StoredApproval } from './store/store';
-import { isCrowded, mayWaitForSync, queueSubjectSync, reconcileApprovals } from './subject-sync';
+import { loadSyncNote } from './store/sync-notes';
+import {
+  type LoadListed,
+  leavesSubjectToTask,
+  loadVerdictInCrowd,
+  queueSubjectSync,
+  reconcileApprovals,
+} from './subject-sync';
 
 /**
  * The relay runs after an approval's record has changed. It has the stored clicks checked, and then turns the outbox's
@@ -80,14 +88,13 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
   const publish = createPublisher(services);
 
   /** Turns events into notifications and webhook events. The ledger then writes their audit entries. */
-  async function dispatchEvents(stored: StoredApproval, outbox: Outbox): Promise<void> {
+  async function dispatchEvents(stored: StoredApproval, outbox: Outbox, loadListed: LoadListed): Promise<void> {
     const { state: approval } = stored;
     // Webhooks and routing rules are read after the record, so that all that were saved before the events hear of them.
     services.reads.expect([WEBHOOKS, ...listeners.flatMap(({ refs }) => refs)]);
     await answers.sendRefusals(approval, outbox);
-    const events = outbox.map(({ event }) => event);
-    const leavesSubjectToTask = mayWaitForSync(approval, events) && (await isCrowded(services, approval.subject));
-    await (leavesSubjectToTask ? dispatchOwnPart(stored, outbox) : dispatchWithSubject(stored, outbox));
+    const isCrowded = await leavesSubjectToTask(stored, loadListed);
+    await (isCrowded ? dispatchOwnPart(stored, outbox) : dispatchWithSubject(stored, outbox));
   }
 
   async function dispatchWithSubject(stored: StoredApproval, outbox: Outbox): Promise<void> {
@@ -122,14 +129,15 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     const { state: approval } = stored;
     const currentSnapshot = withCause(stored.outbox, snapshot(stored));
     await notifyPeople(stored, outbox, currentSnapshot, withoutMarkWrites);
+    const note = await loadSyncNote(services.store, stored);
     // A webhook's event carries the verdict, which only a read of the others gives.
     if (isPublishedTo(await loadWebhooks(services.store), outbox)) {
-      const verdict = scriptVerdictOf(approval, statesOf(await loadApprovals(approval.subject)), clock.now());
+      const verdict = note?.verdict ?? (await loadVerdictInCrowd(services, approval));
       await publish(approvalPublication(stored, outbox, verdict));
     }
     if (approval.subject.kind === 'work-item' && outbox.some(mayChangeVerdict)) await tellListeners(approval);
     await notify(currentSnapshot, { created: [], updated: newsRowsOf(approval) });
-    await queueSubjectSync(services, approval.subject);
+    if (note === undefined) await queueSubjectSync(services, approval.subject);
   }
 
   /** Returns the number of new notifications, without the notices about delegates. */
@@ -240,15 +248,41 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     return (await approvals.load(stored.state.id)) ?? stored;
   }
 
-  const { announce } = createRelay({
-    records: approvals.records,
-    explain: toAuditEntry,
-    log,
-    dispatchEvents,
-    onOvertaken,
-  });
+  /** Returns whether the events stay in the outbox for a later relay: see `crowd-pace.ts`. */
+  async function waitForTurn(stored: StoredApproval, loadListed: LoadListed): Promise<boolean> {
+    const { state: approval, outbox, submitted } = stored;
+    const edit = outbox.find(isCausedByEdit);
+    if (edit === undefined || submitted?.length || !(await leavesSubjectToTask(stored, loadListed))) return false;
+    const turnAt = turnOf(approval, await loadListed(stored), edit.at);
+    if (turnAt <= clock.now()) return false;
+    // Searches don't wait for the turn. The sweep comes here too, when the sync is long done.
+    const isSynced = async () => (await loadSyncNote(services.store, stored)) !== undefined;
+    await queueSubjectSync(services, approval.subject, isSynced);
+    await approvals.queueRelay(approval.id, turnAt);
+    return true;
+  }
+
   const process = async (stored: StoredApproval) => upkeep.processWaiting(await refreshListing(stored));
-  return (id: string): Promise<void> => relayApproval({ load: approvals.load, process, announce }, id);
+
+  return (id: string): Promise<void> => {
+    let listed: readonly ApprovalId[] | undefined;
+    const loadListed: LoadListed = async ({ state }) => {
+      listed ??= (await services.subjectIndex.load(state.subject)).approvals;
+      return listed;
+    };
+    async function load(): Promise<StoredApproval | undefined> {
+      const stored = await approvals.load(id);
+      return stored && (await waitForTurn(stored, loadListed)) ? undefined : stored;
+    }
+    const { announce } = createRelay({
+      records: approvals.records,
+      explain: toAuditEntry,
+      log,
+      dispatchEvents: (stored, outbox) => dispatchEvents(stored, outbox, loadListed),
+      onOvertaken,
+    });
+    return relayApproval({ load, process, announce }, id);
+  };
 }
 
 /**

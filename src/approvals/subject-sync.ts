@@ -1,17 +1,21 @@
 import { queueKeptTask } from '../base/ledger/background/kept-tasks';
 import type { StoreRef } from '../base/ports';
+import type { ApprovalId } from '../base/shared/brand';
 import type { RecordNotifier } from '../messaging/delivery/services';
 import { notificationKey } from '../messaging/delivery/store';
 import { type SubjectKey, subjectRef } from '../site/subjects/core/model';
 import { isSubjectGone } from './core/approval';
 import type { ApprovalEvent } from './core/event';
 import type { Approval } from './core/model';
+import { type ScriptVerdict, scriptVerdictOf } from './core/verdict/for-scripts';
+import { MAX_AT_ONCE } from './crowd-pace';
 import { PROPERTY_WRITE } from './notify/keys';
 import { cancelOverruledOrUndone } from './process/outcome/overruling';
 import { spreadRejections } from './process/outcome/spread-rejections';
 import { hasUnannouncedMarks, markSeries } from './process/series-marks';
 import type { ApprovalServices } from './services';
 import type { StoredApproval } from './store/store';
+import { saveSyncNotes } from './store/sync-notes';
 import { subjectSyncTask } from './store/tasks';
 
 /**
@@ -30,21 +34,49 @@ const MARGIN_SECONDS = 5;
 const SHARED_CAUSE_EVENTS = /^(content|steps|step|line|turns)\./;
 
 /** Whether the subject's marks can't turn into a wrong "approved" while these events wait for the task. */
-export function mayWaitForSync({ status, listing }: Approval, events: readonly ApprovalEvent[]): boolean {
+function mayWaitForSync({ status, listing }: Approval, events: readonly ApprovalEvent[]): boolean {
   const mayHold = status !== 'pending' && listing?.setAside === undefined;
   return !mayHold && events.every(({ type }) => SHARED_CAUSE_EVENTS.test(type));
 }
 
-export const isCrowded = async ({ subjectIndex }: ApprovalServices, subject: SubjectKey): Promise<boolean> =>
-  (await subjectIndex.load(subject)).approvals.length > MAX_UNCROWDED;
+const waitsForSync = ({ state, outbox }: StoredApproval): boolean =>
+  outbox.length > 0 &&
+  mayWaitForSync(
+    state,
+    outbox.map(({ event }) => event),
+  );
 
-/** Makes sure that a task starts after now. The stored time only prevents duplicates. */
-export async function queueSubjectSync(services: ApprovalServices, { kind, id }: SubjectKey): Promise<void> {
+/** Loads the IDs of all approvals of this one's subject, oldest first. */
+export type LoadListed = (stored: StoredApproval) => Promise<readonly ApprovalId[]>;
+
+export const leavesSubjectToTask = async (stored: StoredApproval, loadListed: LoadListed): Promise<boolean> =>
+  waitsForSync(stored) && (await loadListed(stored)).length > MAX_UNCROWDED;
+
+/** Reads the verdict for a webhook's event, and shares the read with the relays that don't wait for the task. */
+export async function loadVerdictInCrowd(services: ApprovalServices, approval: Approval): Promise<ScriptVerdict> {
+  const onSubject = await services.loadApprovals(approval.subject);
+  const at = services.clock.now();
+  // The notes promise a sync that starts after this read.
+  await queueSubjectSync(services, approval.subject);
+  await saveSyncNotes(services.store, onSubject.slice(-MAX_AT_ONCE).filter(waitsForSync), { onSubject, at });
+  return scriptVerdictOf(
+    approval,
+    onSubject.map(({ state }) => state),
+    at,
+  );
+}
+
+/** Makes sure that a task starts after now. The stored time only prevents duplicates, and so does `isDone`. */
+export async function queueSubjectSync(
+  services: ApprovalServices,
+  { kind, id }: SubjectKey,
+  isDone?: () => Promise<boolean>,
+): Promise<void> {
   const { store, clock } = services;
   const window: StoreRef = { key: `sync-subject:${subjectRef({ kind, id })}` };
   const windowEndsAt = Number((await store.getMany([window])).get(window.key) ?? 0);
   const at = clock.now();
-  if (at < windowEndsAt) return;
+  if (at < windowEndsAt || (await isDone?.())) return;
   const task = subjectSyncTask.of({ type: 'sync-subject', subject: { kind, id } });
   await queueKeptTask(services, task, WINDOW_SECONDS + MARGIN_SECONDS);
   await store.setMany([{ key: window.key, value: at + WINDOW_SECONDS * 1_000 }], WINDOW_SECONDS);
@@ -63,6 +95,7 @@ export async function syncSubject(
   const writer = await findPropertyWriter(services, onSubject);
   const snapshot = writer && (await notifier.snapshot(writer.id));
   if (snapshot) await services.delivery.notify(snapshot, { created: [PROPERTY_WRITE], updated: [] });
+  await saveSyncNotes(services.store, onSubject.filter(waitsForSync), { onSubject, at: services.clock.now() });
 }
 
 /** Any approval's row writes the whole subject's property, but only if that row is behind its record. */

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { measured, sum } from '../../../bench/usage';
-import { accepted, openStory, PEOPLE, SHOP_1, type Story, step } from '../../support/story';
+import { wordsOf } from '../../support/slack-reading';
+import { accepted, openStory, PEOPLE, SHOP_1, SHOP_2, type Story, step } from '../../support/story';
+import { addWebhook, eventsAt } from '../../support/webhooks';
 
 /** A pipeline requests approval for each build, on one work item. Then someone edits its summary. */
 
@@ -17,7 +19,7 @@ async function openWithBuilds(count: number, onChange: string): Promise<Story> {
 }
 
 /** Includes the new requests, which wait until the content has been still for five minutes. */
-async function edit(story: Story): Promise<{ reads: number; propertyWrites: number }> {
+async function edit(story: Story) {
   const { invocations } = await measured(story.sandbox, async () => {
     await story.editItem('SHOP-1', PEOPLE.dev.accountId, { summary: 'Another summary' });
     await story.settle(7);
@@ -25,6 +27,7 @@ async function edit(story: Story): Promise<{ reads: number; propertyWrites: numb
   const withoutJobs = invocations.filter(({ about = '' }) => !/^job |backfill/.test(about));
   const calls = invocations.flatMap(({ restCalls }) => restCalls);
   return {
+    invocations,
     reads: sum(withoutJobs).reads,
     propertyWrites: calls.filter(({ label }) => /PUT .*properties/.test(label)).length,
   };
@@ -52,4 +55,47 @@ it.each([
   if (faults.length > 0) await story.hours(2);
 
   expect(statesOf(story)).toEqual(['outdated']);
+});
+
+it('reads the approvals a few times for a webhook, and gives each event its verdict', async () => {
+  const story = await openWithBuilds(25, 'mark');
+  await addWebhook(story, { events: ['approval.outdated'] });
+  const newest = (await story.approval()).id;
+  const size = JSON.stringify(story.stored('approval')).length;
+
+  const { invocations } = await edit(story);
+
+  expect(invocations.filter(({ kvs }) => kvs.readBytes > size * 0.8).length).toBeLessThan(5);
+  const verdict = { state: 'pending', holds: false, by: newest, open: newest };
+  expect(eventsAt(story.sandbox).map(({ data }) => data)).toMatchObject(
+    Array.from({ length: 25 }, () => ({ holds: false, outdated: true, verdict })),
+  );
+});
+
+it.each([
+  ['ask-again', 0],
+  ['mark', 70],
+])('leaves the store and Slack to others under the policy %s', async (onChange, eventCount) => {
+  const story = await openWithBuilds(70, onChange);
+  await addWebhook(story, { events: ['approval.outdated'] });
+  await story.define('Order', [step(['cleo'])]);
+  await story.start('Order', { place: SHOP_2 });
+  await story.settle(2);
+  const size = JSON.stringify(story.stored('approval')).length;
+
+  const { invocations } = await measured(story.sandbox, async () => {
+    await story.editItem('SHOP-1', PEOPLE.dev.accountId, { summary: 'Another summary' });
+    await story.sandbox.travel(19_000);
+    expect(await story.inbox('cleo')).toHaveLength(1);
+    await story.press('cleo', 'approve');
+    expect(wordsOf(story.message('cleo'))).toMatch(/You approved/);
+    expect((await story.approval('ada', SHOP_2)).state).toBe('approved');
+    await story.settle(9);
+  });
+
+  const refusals = invocations.flatMap(({ rateLimited }) => rateLimited);
+  expect(refusals.filter((label) => /^(kvs|slack):/.test(label))).toEqual([]);
+  expect(invocations.filter(({ kvs }) => kvs.readBytes > size * 0.8).length).toBeLessThan(10);
+  expect(eventsAt(story.sandbox)).toHaveLength(eventCount);
+  expect(story.stored('approval').filter(({ value }) => value.owedSince !== 0)).toEqual([]);
 });

@@ -1,0 +1,34 @@
+import type { OutboxEntry } from '../base/ledger/record';
+import type { ApprovalId, Instant } from '../base/shared/brand';
+import { MINUTE_MS } from '../base/shared/durations';
+import type { ApprovalEvent } from './core/event';
+import type { Approval } from './core/model';
+import { awaitedRequestsOf } from './notify/planning/access-notices';
+
+/**
+ * An edit changes the messages of all open approvals of its subject, but Slack takes only about 50 updates a minute.
+ * Beyond that, every waiting update would be tried again each minute, and other people's messages would wait too. So
+ * the older approvals of a crowded subject take turns. A click or a command never waits for a turn.
+ */
+
+/** This many of a subject's approvals, the newest, announce an edit at once. */
+export const MAX_AT_ONCE = 30;
+/** By then, the task in `subject-sync.ts` has run, and the minute of the first updates is over. */
+const FIRST_TURN_MS = MINUTE_MS;
+const PER_MESSAGE_MS = 2_000;
+const MAX_SPREAD_MS = 8 * MINUTE_MS;
+
+/** An edit, and the new requests once editing has stopped. */
+export const isCausedByEdit = ({ event }: OutboxEntry<ApprovalEvent>): boolean =>
+  event.type === 'content.changed' || event.type === 'step.asked-again';
+
+/** When an approval announces the edit of `editedAt`. `listed` has the subject's approvals, oldest first. 0 means at once. */
+export function turnOf(approval: Approval, listed: readonly ApprovalId[], editedAt: Instant): Instant {
+  const takingTurns = listed.slice(0, -MAX_AT_ONCE).reverse();
+  const position = takingTurns.indexOf(approval.id);
+  if (position < 0) return 0;
+  // The others are taken to have as many messages as this one.
+  const messages = Math.max(1, awaitedRequestsOf(approval).length);
+  const turnMs = Math.min(messages * PER_MESSAGE_MS, MAX_SPREAD_MS / takingTurns.length);
+  return editedAt + FIRST_TURN_MS + Math.floor(position * turnMs);
+}
