@@ -364,7 +364,7 @@ const NOTICES = {
     content: delegateNamed,
   },
   'place-taken': {
-    label: 'a place that someone else reassigned or removed',
+    label: 'being replaced or removed as an approver',
     isObsolete: ({ steps }, { step, recipient }) =>
       !steps[step]?.approvers.some(({ id, left }) => id === recipient && left !== undefined),
     end: 'never',

@@ -177,6 +177,10 @@ function updateProblemOf(row: Notification, explain: (code: string) => string): 
 const namingJira = (row: Notification, stored: string): string =>
   row.progress.status === 'dead' && row.isUnconfirmedByJira ? detailsOf(row).reason : stored;
 
+/** If a request in a channel was later emailed, its stored reason describes only that second try. */
+const causeOf = (row: Notification, stored: string): string =>
+  row.directly === WORKSPACE_GONE && row.progress.status === 'fallen-back' ? WORKSPACE_GONE : namingJira(row, stored);
+
 function reasonOf(row: Notification, words: ReasonTexts): string | undefined {
   const { progress, directly, waitsFor, mailRefused, unanswered, recipient } = row;
   // Slack's error codes need other words for a direct message than for a channel.
@@ -184,7 +188,7 @@ function reasonOf(row: Notification, words: ReasonTexts): string | undefined {
   const updateProblem = updateProblemOf(row, explain);
   if (updateProblem !== undefined) return updateProblem;
 
-  const finalReason = 'reason' in progress ? explain(namingJira(row, progress.reason)) : '';
+  const finalReason = 'reason' in progress ? explain(causeOf(row, progress.reason)) : '';
   const isEmailUnconfirmed = mailRefused !== undefined && unanswered;
   if (isEmailUnconfirmed) return `${UNCONFIRMED_EMAIL} ${finalReason}`.trim();
   if (finalReason !== '') return finalReason;

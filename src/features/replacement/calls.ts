@@ -126,7 +126,7 @@ export function createReplacementCalls(
     return {
       id,
       by,
-      to,
+      successors: [...new Set(places.map((place) => place.to ?? to))],
       state,
       total: places.length,
       handled: results.length,

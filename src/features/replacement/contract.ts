@@ -56,7 +56,8 @@ export type PlaceCheck = { obstacle?: ReplacementObstacle | 'gone' } & Takeover 
 export type ReplacementView = {
   id: string;
   by: string;
-  to: string;
+  /** Everyone who was chosen for at least one place. */
+  successors: readonly string[];
   state: 'running' | 'stopping' | 'done' | 'stopped';
   total: number;
   /** The places that Baton has processed, including those that it had to skip. */

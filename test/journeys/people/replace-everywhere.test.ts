@@ -191,6 +191,14 @@ describe('Replace everywhere', () => {
     expect(await outcomeOf(company)).toMatchObject({ status: ['done', 2, 0], pool: REPLACED.pool, turns: [CLEO, DEV] });
   });
 
+  it('names everyone who was chosen for a place', async () => {
+    const { story, places } = await openCompany();
+
+    accepted(await start(story, [{ ...places[0], to: DEV }, places[1] ?? {}]));
+
+    expect((await status(story))?.successors.toSorted()).toEqual([CLEO, DEV]);
+  });
+
   it('just removes the person from a rotation if the new person is already in it', async () => {
     const company = await openCompany();
     const { story, places } = company;

@@ -239,6 +239,17 @@ it('announces which definitions and pools lose their channel, and then emails th
   expect(story.mailsTo('ben')).toHaveLength(1);
 });
 
+it('says in History why someone who was asked in a channel got an email', async () => {
+  const story = await ask(step(['ben'], { delivery: IN_CHANNEL }));
+
+  await remove(story);
+  await story.settle(2);
+
+  expect(await story.history('fallen-back')).toMatchObject([
+    { recipient: PEOPLE.ben.accountId, reason: expect.stringContaining('was first asked was disconnected') },
+  ]);
+});
+
 it('shows no link to a Slack user of a removed workspace', async () => {
   const story = await openStory();
   const { accountId, slack: slackUser } = PEOPLE.ben;

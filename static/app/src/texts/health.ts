@@ -106,7 +106,7 @@ export const healthTexts = {
     authorize: 'Authorize again',
     setUpSlack: 'Set up Slack',
     noWorkspace: 'No Slack workspace is connected. People get email instead.',
-    connectSlack: 'Create the Slack app, and connect a workspace.',
+    connectSlack: 'Connect a workspace to reach them in Slack.',
     unconfirmed: 'This channel is off, so people get direct messages instead.',
     openSwitches: 'Open Switches',
     confirmChannel: 'Turn it on, or choose another channel.',

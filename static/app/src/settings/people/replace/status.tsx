@@ -3,6 +3,7 @@ import SectionMessage from '@atlaskit/section-message';
 import { useQuery } from '@tanstack/react-query';
 import { type ReactElement, useEffect, useRef } from 'react';
 import type { AccountView, Answer, ReplacementView } from '../../../../../../src/app/contract';
+import { list } from '../../../../../../src/base/shared/format';
 import { outdate, query, useChange } from '../../../api';
 import { useOpen } from '../../../frame/app-link';
 import { to } from '../../../frame/destinations';
@@ -60,10 +61,11 @@ type Props = { person: AccountView; view: ReplacementView };
 
 function Progress({ person, view }: Props): ReactElement {
   const { id, state, handled, total } = view;
-  const { nameOf } = usePeople([view.to]);
+  const { nameOf } = usePeople(view.successors);
+  const successors = list(view.successors.map(nameOf));
   const stop = useChange('replacement/stop', { outdates: ['replacement/status'] });
   return (
-    <SectionMessage title={texts.running({ from: firstNameOf(person), to: nameOf(view.to) }, handled, total)}>
+    <SectionMessage title={texts.running({ from: firstNameOf(person), to: successors }, handled, total)}>
       <div className={styles.line}>
         <progress max={total} value={handled} aria-label={texts.label} />
         <span>{outlookOf(view)}</span>
@@ -86,7 +88,7 @@ function Progress({ person, view }: Props): ReactElement {
 
 function Result({ person, view }: Props): ReactElement {
   const { id, by, total, handled, replaced, left, leftCount, endedAt = 0 } = view;
-  const { nameOf } = usePeople([by, view.to, ...left.map((place) => place.to)]);
+  const { nameOf } = usePeople([by, ...view.successors, ...left.map((place) => place.to)]);
   const open = useOpen();
   const dismiss = useChange('replacement/dismiss', { outdates: ['replacement/status'] });
   const gone = handled - replaced - leftCount;
@@ -98,8 +100,8 @@ function Result({ person, view }: Props): ReactElement {
     >
       <div className={styles.line}>
         <p>
-          {texts.by(nameOf(by), nameOf(view.to), formatInstant(endedAt))} {gone > 0 ? texts.gone(gone) : null}{' '}
-          {handled < total ? texts.stopped(total - handled) : null}
+          {texts.by(nameOf(by), list(view.successors.map(nameOf)), formatInstant(endedAt))}{' '}
+          {gone > 0 ? texts.gone(gone) : null} {handled < total ? texts.stopped(total - handled) : null}
         </p>
         {isComplete ? null : (
           <Button spacing="compact" onClick={() => open(to.replace(person.accountId))}>
