@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import type { AccountId, Instant } from '../../base/shared/brand';
+import { unlessNewer } from '../../base/shared/newer-rows';
 import { arrivalStatusOf, type Notification, STATUSES, type Status } from '../../messaging/core/model';
 import { isAfterSlackFailure, isMissingInSlack } from '../../messaging/core/replay';
 import type { NotificationDetails, RetryOutcome } from '../../messaging/delivery/describe';
@@ -70,7 +71,8 @@ export function createHistoryCalls(deps: Deps) {
   /** The keys of the missed messages that their readers no longer need. It asks the same check as Resend. */
   async function findOutdated(rows: readonly Notification[]): Promise<ReadonlySet<string>> {
     const keys = rows.filter((row) => isUndelivered(row) && !row.isDismissed).map((row) => row.key);
-    const checked = keys.length === 0 ? [] : await replay.check(keys);
+    // If a record can't be read, the rows stay listed.
+    const checked = keys.length === 0 ? [] : ((await unlessNewer(replay.check(keys))) ?? []);
     return new Set(checked.filter(({ isOutdated }) => isOutdated).map(({ row }) => row.key));
   }
 
