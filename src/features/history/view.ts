@@ -178,8 +178,10 @@ const namingJira = (row: Notification, stored: string): string =>
   row.progress.status === 'dead' && row.isUnconfirmedByJira ? detailsOf(row).reason : stored;
 
 /** If a request in a channel was later emailed, its stored reason describes only that second try. */
-const causeOf = (row: Notification, stored: string): string =>
-  row.directly === WORKSPACE_GONE && row.progress.status === 'fallen-back' ? WORKSPACE_GONE : namingJira(row, stored);
+const describeCause = (row: Notification, stored: string, explain: (code: string) => string): string =>
+  row.directly === WORKSPACE_GONE && row.progress.status === 'fallen-back'
+    ? 'This person was asked in a channel whose workspace was then disconnected, so Baton asked again.'
+    : explain(namingJira(row, stored));
 
 function reasonOf(row: Notification, words: ReasonTexts): string | undefined {
   const { progress, directly, waitsFor, mailRefused, unanswered, recipient } = row;
@@ -188,7 +190,7 @@ function reasonOf(row: Notification, words: ReasonTexts): string | undefined {
   const updateProblem = updateProblemOf(row, explain);
   if (updateProblem !== undefined) return updateProblem;
 
-  const finalReason = 'reason' in progress ? explain(causeOf(row, progress.reason)) : '';
+  const finalReason = 'reason' in progress ? describeCause(row, progress.reason, explain) : '';
   const isEmailUnconfirmed = mailRefused !== undefined && unanswered;
   if (isEmailUnconfirmed) return `${UNCONFIRMED_EMAIL} ${finalReason}`.trim();
   if (finalReason !== '') return finalReason;

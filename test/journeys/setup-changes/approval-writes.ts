@@ -183,7 +183,7 @@ export const APPROVAL_WRITES: Writes = {
     async 'the text of open requests'({ ask }) {
       const json = JSON.stringify({ baton: 'templates', format: 1, templates: { 'approval.request': TEXT } });
       const announced = await ask('templates/import', { json, isDryRun: true });
-      expect(JSON.stringify(announced)).toContain('approval.request');
+      expect(announced).toEqual(['Approvals: Approval request']);
       return { input: { json }, check: (changed) => expect(changed).toEqual(announced) };
     },
   },

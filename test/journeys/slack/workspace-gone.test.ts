@@ -246,7 +246,7 @@ it('says in History why someone who was asked in a channel got an email', async 
   await story.settle(2);
 
   expect(await story.history('fallen-back')).toMatchObject([
-    { recipient: PEOPLE.ben.accountId, reason: expect.stringContaining('was first asked was disconnected') },
+    { recipient: PEOPLE.ben.accountId, reason: expect.stringContaining('whose workspace was then disconnected') },
   ]);
 });
 
