@@ -54,9 +54,17 @@ export const ATTENTION_ENTRIES = {
   'still-waiting': {
     name: 'Work waits under “not yet”',
     reader: 'Lead',
-    variables: ['rule'],
+    variables: ['rule', 'approvals'],
     label: 'Work still waiting',
-    body: 'The rule “{{rule}}” has kept this work item waiting. Open it to see what it needs, or to choose an assignee.',
+    body: 'The rule “{{rule}}” has kept this work item waiting{{#approvals}} for {{approvals}}{{/approvals}}. Open it to see what it needs{{^approvals}}, or to choose an assignee{{/approvals}}.',
     example: OPEN,
+  },
+  'not-approved': {
+    name: 'Work that wasn’t approved',
+    reader: 'Lead',
+    variables: ['rule', 'problem'],
+    label: 'Work not approved',
+    body: '{{problem}} Baton offers this work item to nobody until it’s approved. If it’s no longer needed, close it.',
+    example: { ...OPEN, values: { problem: 'The approval “Purchase” was rejected.' } },
   },
 } as const;

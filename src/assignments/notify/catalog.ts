@@ -482,6 +482,7 @@ export const workCatalog = defineCatalog('assignment', VARIABLES, ENTRIES, {
       'list-relieved': 'Several, while off duty',
     },
     'start-reminder': { 'not-started': 'To the lead' },
+    'still-waiting': { 'not-approved': 'Not approved' },
     misplaced: { 'now-on-call': 'For the person on call', 'list-misplaced': 'Several work items' },
     summary: { 'weekly-summary': 'Weekly' },
   },

@@ -8,17 +8,18 @@ import type { HolderSearch } from '../schema/assignment-schema';
 
 type AwaitedApproval = NonNullable<DeferredPhase['approvals']>[number];
 
-const STATES: Record<ApprovalState, string> = {
-  approved: 'is approved',
-  'not-started': 'hasn’t been started',
-  pending: 'is still pending',
-  provisional: 'can still be undone for a few minutes',
-  rejected: 'was rejected',
-  expired: 'expired before everyone had decided',
-  cancelled: 'was cancelled',
-  outdated: 'is outdated',
-  lapsed: 'is no longer valid',
-  unreadable: 'can’t be checked right now',
+/** An approval `hasFailed` if it was requested, and no decision is coming that would let the work go on. */
+const STATES: Record<ApprovalState, { readonly text: string; readonly hasFailed: boolean }> = {
+  approved: { text: 'is approved', hasFailed: false },
+  'not-started': { text: 'hasn’t been started', hasFailed: false },
+  pending: { text: 'is still pending', hasFailed: false },
+  provisional: { text: 'can still be undone for a few minutes', hasFailed: false },
+  rejected: { text: 'was rejected', hasFailed: true },
+  expired: { text: 'expired before everyone had decided', hasFailed: true },
+  cancelled: { text: 'was cancelled', hasFailed: true },
+  outdated: { text: 'is outdated', hasFailed: true },
+  lapsed: { text: 'is no longer valid', hasFailed: true },
+  unreadable: { text: 'can’t be checked right now', hasFailed: false },
 };
 
 const FIELDS = {
@@ -38,6 +39,19 @@ const approvalNames = (approvals: readonly Pick<AwaitedApproval, 'name'>[]): str
 export const theApprovals = (approvals: readonly Pick<AwaitedApproval, 'name'>[]): string =>
   `the approval${approvals.length === 1 ? '' : 's'} ${approvalNames(approvals)}`;
 
+const stateSentence = (approval: AwaitedApproval): string =>
+  `The approval ${approvalNames([approval])} ${STATES[approval.state].text}.`;
+
+const hasFailed = ({ state }: AwaitedApproval): boolean => STATES[state].hasFailed;
+
+/** A sentence for each approval that holds the work back. Undefined if there is none. */
+export const awaitedApprovalsText = (deferred: DeferredPhase | undefined): string | undefined =>
+  deferred?.approvals?.map(stateSentence).join(' ');
+
+/** Like `awaitedApprovalsText`, for messages. They aren't updated, so this leaves out approvals that are under way. */
+export const failedApprovalsText = (deferred: DeferredPhase | undefined): string | undefined =>
+  deferred?.approvals?.filter(hasFailed).map(stateSentence).join(' ') || undefined;
+
 /** The panel text for a work item that its rule has deferred. */
 export function deferralSummary(deferred: DeferredPhase): { headline: Phrase; details: readonly Phrase[] } {
   const { until, ruleName, approvals, facts = [] } = deferred;
@@ -46,9 +60,9 @@ export function deferralSummary(deferred: DeferredPhase): { headline: Phrase; de
     return { headline: ['Waiting before routing'], details: [detail] };
   }
   if (approvals !== undefined) {
-    const states = approvals.map((each) => [`The approval ${approvalNames([each])} ${STATES[each.state]}.`]);
+    const states = approvals.map((each) => [stateSentence(each)]);
     return {
-      headline: [approvals.some(({ state }) => state === 'rejected') ? 'Offered to no one' : 'Waiting for approval'],
+      headline: [approvals.some(hasFailed) ? 'Offered to no one' : 'Waiting for approval'],
       details: [...states, [`The rule “${ruleName}” holds this work item until it’s approved.`]],
     };
   }

@@ -5,12 +5,12 @@ import { type Phrase, phrase } from '../../messaging/templates/phrase';
 import { ARCHIVE_NAMES } from '../../site/subjects/core/archives';
 import { unknownAccessText } from '../../site/subjects/core/view';
 import { refusalText as explainObstacle } from '../../site/subjects/core/writes/obstacle-words';
-import { isArchived, offerOf, spaceKeyOf } from '../core/assignment';
+import { deferralOf, isArchived, offerOf, spaceKeyOf } from '../core/assignment';
 import type { AssignObstacle, ChoiceReason, Departure, RoutingObstacle } from '../core/codes';
 import { type AssignmentRefusal, MAX_REASON_CHARS } from '../core/command';
 import type { Assignment } from '../schema/assignment-schema';
 import { changeClause } from './change-words';
-import { deferralText } from './deferral-words';
+import { deferralText, failedApprovalsText } from './deferral-words';
 
 type ReasonTexts = { readonly you: string; readonly they: string; readonly past: string };
 
@@ -165,7 +165,11 @@ function tooLateText(assignment: Assignment, reader: AccountId): Phrase {
   const { holder, item, search } = assignment;
   const offer = offerOf(assignment);
   if (offer?.to === reader) return [`Baton offered you ${item.key} again. Use the newer offer.`];
-  const endedBy = assignment.asks.findLast(({ to }) => to === reader)?.endedBy;
+  const ownAsk = assignment.asks.findLast(({ to }) => to === reader);
+  // Anyone in a channel can click, so only a person who was asked reads about the approval.
+  const failure = ownAsk && failedApprovalsText(deferralOf(assignment));
+  if (failure !== undefined) return [`Too late: ${item.key} needs approval first. ${failure}`];
+  const endedBy = ownAsk?.endedBy;
   if (endedBy !== undefined) return [`Too late: Baton routed ${item.key} again, because ${changeClause(endedBy)}.`];
   if (offer !== undefined) {
     return phrase`Too late: Baton offered ${item.key} to ${{ person: offer.to }} (${{ at: offer.at }}).`;

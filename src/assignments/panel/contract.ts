@@ -42,6 +42,10 @@ export type AssignmentView = {
   repeatsJira?: boolean;
   /** Describes what went wrong and how to fix it. */
   problem?: Phrase;
+  /** What to know before choosing an assignee: the state of the approvals that hold the work back. */
+  warning?: string;
+  /** Only in the answer to an action: why it asked no one. */
+  notice?: string;
   /** Jira refused the assignee, and `assignments/retry-write` asks it again. */
   canRetry?: boolean;
   /** Baton is looking for a person or updating Jira, so the view will change within seconds. */

@@ -4,6 +4,7 @@ import { isSameJson } from '../../base/shared/same-json';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import { joinPhrases, phrase } from '../../messaging/templates/phrase';
 import {
+  deferralOf,
   hasBegun,
   isArchived,
   isOfferedTo,
@@ -25,7 +26,7 @@ import { isUnanswered } from '../core/urgent/state';
 import { toItem } from '../events/item';
 import { assignmentCardOf, reassignmentLines } from '../notify/card';
 import { changeText, placementText } from '../notify/change-words';
-import { deferralSummary } from '../notify/deferral-words';
+import { awaitedApprovalsText, deferralSummary } from '../notify/deferral-words';
 import { shiftEndNotes } from '../notify/shift-words';
 import {
   archivedText,
@@ -81,6 +82,7 @@ export function toView(state: Assignment, context: ViewContext): AssignmentView 
     round: pageFor(state, actor.by)?.round ?? phaseRound,
     ...(isShadow ? SHADOW : summaryOf(state, context)),
     problem: problemOf(state),
+    warning: awaitedApprovalsText(deferralOf(state)),
     canRetry: canRetryWrite(state),
     isBusy:
       postponed === undefined &&

@@ -237,11 +237,15 @@ export function createAssignmentQueries(store: Store) {
       return (await loadListed([...new Set(ids.flat())])).filter(({ state }) => listOf(state) === 'offered');
     },
     /** Counts the work that waits under "not yet" for this pool. Undefined if there is none. */
-    async countNotYet(pool: string): Promise<{ count: number; oldestSince: Instant; isCut: boolean } | undefined> {
+    async countNotYet(
+      pool: string,
+    ): Promise<
+      { count: number; oldestSince: Instant; isCut: boolean; found: readonly StoredAssignment[] } | undefined
+    > {
       const found = await loadList('open', { pool: deferredKey(pool) }, MAX_COUNTED);
       const times = found.flatMap(({ state }) => deferralOf(state)?.at ?? []);
       if (times.length === 0) return undefined;
-      return { count: times.length, oldestSince: Math.min(...times), isCut: found.length === MAX_COUNTED };
+      return { count: times.length, oldestSince: Math.min(...times), isCut: found.length === MAX_COUNTED, found };
     },
     async countOverdue(pool: string, now: Instant): Promise<{ count: number; isCut: boolean }> {
       const { found, isCut } = await scan('open', { pool });

@@ -15,6 +15,7 @@ import type { AssignmentQueries } from '../store/store';
 import { loadWorkers } from '../store/workers';
 import type { LoadView, PeriodFigures, WaitingItem } from './contract';
 import type { Metrics } from './metrics';
+import { fetchNotYet } from './not-yet';
 
 type Deps = SettingsDeps & {
   jira: Pick<Jira, 'fetchWorkItemsAsUser'>;
@@ -103,7 +104,7 @@ export function createTeamLoadCalls(deps: Deps) {
             buildPoolView(deps, caller, stored),
             countProgress(stored.pool),
             listWaiting(caller, stored.pool),
-            queries.countNotYet(id),
+            fetchNotYet(deps, caller.accountId, id),
           ]);
           return { pool, progress, ...waiting, notYet };
         }),

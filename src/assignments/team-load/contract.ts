@@ -58,5 +58,11 @@ export type LoadView = {
   waiting: readonly WaitingItem[];
   isWaitingCut: boolean;
   /** The work that waits under a "not yet" rule and is likely to come to this pool, if there is any. */
-  notYet?: { count: number; oldestSince: number; isCut: boolean };
+  notYet?: {
+    count: number;
+    oldestSince: number;
+    isCut: boolean;
+    /** The oldest ones that the viewer may see. */
+    items: readonly WaitingItem[];
+  };
 };

@@ -313,7 +313,12 @@ describe('work under "not yet"', () => {
     await desk.to(SATURDAY, '12:00');
 
     const { notYet } = accepted(await desk.story.admin('load/now', { pool: desk.onCallPool }));
-    expect(notYet).toEqual({ count: 1, oldestSince: expect.closeTo(at, -5), isCut: false });
+    expect(notYet).toEqual({
+      count: 1,
+      oldestSince: expect.closeTo(at, -5),
+      isCut: false,
+      items: [expect.objectContaining({ id })],
+    });
     expect(desk.summary()).toContain('1 work item not ready for routing since');
     await desk.after(desk.story.labelItem(id, EVA, { remove: 'triage' }));
     expect(desk.told('lea')).toEqual([expect.stringMatching(/^No action needed/)]);

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { SiteItem } from '../../../src/app/contract';
-import { ACCEPT, BERT, EVA, givenDesk } from '../../assignments/router/given-desk';
-import { berlin, OFFICE_HOURS, read } from '../../support/help-desk';
-import { accepted, type Place, step } from '../../support/story';
+import type { LoadView } from '../../../src/assignments/team-load/contract';
+import { ACCEPT, BERT, EVA, givenDesk, LEA } from '../../assignments/router/given-desk';
+import { berlin, OFFICE_HOURS, read, slackUser } from '../../support/help-desk';
+import { accepted, type Place, step, TEAM } from '../../support/story';
 
 const isApproved = (id: string) => ({ op: 'is', fact: `approval:${id}`, values: ['approved'] });
 const untilApproved = (id: string) => ({
@@ -69,8 +70,42 @@ describe('approve, then assign', () => {
     expect([await desk.waitsFor(id), desk.told('ana'), desk.told('lea')]).toEqual([
       'The approval “Spending” was rejected.',
       [],
-      [expect.stringMatching(/^Work still waiting/)],
+      [expect.stringMatching(/^Work not approved.*The approval “Spending” was rejected/s)],
     ]);
+  });
+
+  it('tells a lead who submits Assign… in Slack that the work item was rejected meanwhile', async () => {
+    const desk = await givenApproval(MARK, { rule: { skills: ['Cobol'] } });
+    const id = await desk.approved();
+    await desk.press('lea', 'assign');
+    accepted(await desk.after(desk.story.act('ada', { type: 'restart' }, desk.at(id))));
+    await desk.decide(id, 'reject');
+
+    const answer = await desk.submit('lea', { who: `person:${BERT}` });
+
+    const seen = desk.sandbox.slack.open({ team: TEAM, user: slackUser('lea') });
+    expect(JSON.stringify([answer, seen])).toContain('The approval “Spending” was rejected');
+    expect(desk.assignee(id)).toBeUndefined();
+  });
+
+  it('lists in Team load the 25 oldest waiting work items, if the viewer can open them', async () => {
+    const desk = await givenApproval();
+    const rejected = await desk.report();
+    await desk.start(rejected);
+    await desk.decide(rejected, 'reject');
+    await desk.reportMany(25);
+    await desk.story.settle(1);
+    const notYet = async () => accepted(await desk.call<LoadView>('lea', 'load/now', { pool: desk.poolId })).notYet;
+
+    const listed = await notYet();
+    expect([listed?.count, listed?.items.length]).toEqual([26, 25]);
+    expect(listed?.items[0]).toMatchObject({
+      id: rejected,
+      view: { warning: 'The approval “Spending” was rejected.' },
+    });
+
+    desk.jira.hideProject('SHOP', [LEA]);
+    expect(await notYet()).toMatchObject({ count: 26, items: [] });
   });
 
   it('waits while the approval can be undone', async () => {
@@ -177,7 +212,10 @@ describe('approve, then assign', () => {
     const desk = await givenApproval({ startWhen }, { rule: { needsAcceptance: false } });
     const id = await desk.report({ summary: 'Two laptops for support' });
     await desk.story.hours(9);
-    expect([desk.assignee(id), desk.told('lea')]).toEqual([undefined, [expect.stringMatching(/^Work still waiting/)]]);
+    expect([desk.assignee(id), desk.told('lea')]).toEqual([
+      undefined,
+      [expect.stringMatching(/^Work still waiting.* for the approval “Spending”\. Open it to see what it needs\./s)],
+    ]);
     expect(await desk.waitsFor(id)).toContain('is still pending');
 
     await desk.decide(id, 'approve');

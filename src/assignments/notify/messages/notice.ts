@@ -3,12 +3,12 @@ import { quoteRefusal } from '../../../messaging/core/explanation';
 import type { PlannedNotification } from '../../../messaging/core/model';
 import { failureLines } from '../../../messaging/delivery/failures/failure-text';
 import { type Phrase, type PhrasePart, phrase } from '../../../messaging/templates/phrase';
-import { isStandingEscalation, offerOf, spaceKeyOf } from '../../core/assignment';
+import { deferralOf, isStandingEscalation, offerOf, spaceKeyOf } from '../../core/assignment';
 import type { Assignment, WriteRefusal } from '../../schema/assignment-schema';
 import type { AssignmentEvent } from '../../schema/event-schema';
 import { briefFacts } from '../brief';
 import { workCatalog } from '../catalog';
-import { theApprovals } from '../deferral-words';
+import { failedApprovalsText, theApprovals } from '../deferral-words';
 import { lapsedAsksOf } from '../planning/closing';
 import { assignObstacleText, departureText, poolNameOf } from '../words';
 import { afterTimeout, endedTemplateOf } from './asks';
@@ -71,8 +71,15 @@ export function notStartedNotice(assignment: Assignment, event: AssignmentEvent,
 export function warningNotice(assignment: Assignment, event: AssignmentEvent): WorkContent {
   const rule = event.type === 'assignment.warned' ? event.ruleName : undefined;
   const statement =
-    rule === undefined ? say('sla-warning', { pool: poolNameOf(assignment) }) : say('still-waiting', { rule });
+    rule === undefined ? say('sla-warning', { pool: poolNameOf(assignment) }) : heldBackNotice(assignment, rule);
   return withFacts(assignment, statement);
+}
+
+function heldBackNotice(assignment: Assignment, rule: string): WorkContent {
+  const deferred = deferralOf(assignment);
+  const problem = failedApprovalsText(deferred);
+  if (problem !== undefined) return say('not-approved', { rule, problem });
+  return say('still-waiting', { rule, approvals: deferred?.approvals && theApprovals(deferred.approvals) });
 }
 
 /** Tells the former holder how they lost the work item. */
