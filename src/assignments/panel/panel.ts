@@ -30,11 +30,13 @@ import { type CandidateDeps, fetchCandidates } from './candidates';
 import type { AcceptedWork, AssignmentView, CandidateView, OpenWorkView } from './contract';
 import { loadLatestChoice } from './explanation';
 import { hiddenLeadTask, type LeadTaskDeps, loadLeadTasks } from './lead-tasks';
+import { fetchShadowRule, type ShadowRuleDeps } from './shadow-rule';
 import { canRetryWrite, toOffer, toView, untrackedAssignment } from './view';
 
 type Deps = ReaderZoneDeps &
   LeadTaskDeps &
   CandidateDeps &
+  ShadowRuleDeps &
   Pick<Ports, 'store' | 'clock' | 'correlation' | 'queue' | 'isLicensed'> & {
     jira: Pick<
       Jira,
@@ -168,6 +170,22 @@ export function createPanelCalls(deps: Deps) {
     return explainRefusal(handled.error, (await assignments.load(id))?.state ?? state, actor.by);
   }
 
+  /** In shadow mode, the answer says why no one is asked. A lead reviews the recorded choice later, so it stays. */
+  async function routeAgain(
+    found: VisibleAssignment,
+    command: AssignmentCommand,
+    requestId: string,
+  ): Promise<Answer<AssignmentView>> {
+    const { state, stored } = found;
+    const shadowRule = await fetchShadowRule(deps, state);
+    if (shadowRule === undefined) return act(found, command, requestId);
+    const choice = stored && (await loadLatestChoice(audit, stored));
+    const isRecorded =
+      state.search === undefined && choice?.outcome === 'shadow' && choice.ruleName === shadowRule.name;
+    const answer = isRecorded ? answered(await buildView(found)) : await act(found, command, requestId);
+    return answer.ok ? answered({ ...answer.value, notice: shadowRule.notice }) : answer;
+  }
+
   async function filterVisible<T extends { workItemId: string }>(items: readonly T[]): Promise<readonly T[]> {
     const visible = await jira.fetchWorkItemsAsUser(
       items.map(({ workItemId }) => workItemId),
@@ -195,6 +213,7 @@ export function createPanelCalls(deps: Deps) {
         if (found === undefined) return refused(NOT_ROUTED);
         const command = { ...action, ...found.actor, round };
         const refusal = refusalOf(found.state, command);
+        if (refusal === undefined && command.type === 'route-again') return routeAgain(found, command, requestId);
         if (refusal === undefined) return (await checkTarget(found.state, command)) ?? act(found, command, requestId);
         // This may be a retry of a request that succeeded. Only the stored record shows that, so go ahead anyway.
         return found.stored ? act(found, command, requestId) : explainRefusal(refusal, found.state, viewer.accountId);

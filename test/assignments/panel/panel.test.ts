@@ -114,3 +114,32 @@ it('does not let a lead end a member’s delegation', async () => {
     field: 'person',
   });
 });
+
+type Desk = Awaited<ReturnType<typeof givenDesk>>;
+
+it.each<[string, (desk: Desk, isShadow: boolean) => Promise<unknown>]>([
+  [
+    'the rule “Rule 1”',
+    (desk, isShadow) => desk.rules([{ pool: desk.poolId, mode: isShadow ? 'shadow' : 'automatic' }]),
+  ],
+  ['routing in SHOP', (desk, isShadow) => desk.story.admin('routing/switch', { space: 'SHOP', isOn: true, isShadow })],
+  [
+    'the pool Support',
+    (desk, isShadow) => desk.story.admin('pools/switch', { id: desk.poolId, position: isShadow ? 'shadow' : 'on' }),
+  ],
+])('says that %s is in shadow mode when asked to find an assignee, and keeps its choice', async (cause, setShadow) => {
+  const desk = await givenDesk();
+  await desk.after(setShadow(desk, true));
+  const id = await desk.report();
+  const recorded = desk.audit(id);
+  const find = async (workItem: string) => accepted(await desk.act(workItem, 'eva', { type: 'route-again' })).notice;
+
+  expect(await find(id)).toContain(`Baton asked nobody, because ${cause} is in shadow mode.`);
+  expect(desk.audit(id)).toEqual(recorded);
+  // An older work item has no choice yet, so it gets one.
+  expect(await find(SHOP_2.id)).toContain(cause);
+  expect(desk.audit(SHOP_2.id)).toContainEqual(expect.objectContaining({ outcome: 'shadow' }));
+
+  await desk.after(setShadow(desk, false));
+  expect([await find(id), desk.asked(id)]).toEqual([undefined, 'ana']);
+});
