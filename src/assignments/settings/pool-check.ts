@@ -1,4 +1,5 @@
 import type { AccountId } from '../../base/shared/brand';
+import { TransientError } from '../../base/shared/errors';
 import { checkEach, type DefinitionFaults, faultIf } from '../../base/shared/faults';
 import { isSameName, normalizeText } from '../../base/shared/names';
 import { alongside } from '../../base/shared/parallel';
@@ -110,10 +111,15 @@ async function checkAdditions(
 async function findChannelWarnings(
   { deliveryTargets }: SettingsDeps,
   draft: PoolDraft,
-  { existing }: Check,
+  { existing, occasion }: Check,
 ): Promise<readonly RoutingWarning[]> {
   const { channel } = draft;
   if (channel === undefined) return [];
+  // A new channel has just been checked, and a save doesn't wait for Slack to check the one in use.
+  const needsCheck = occasion === 'draft' && keepsChannel(draft, existing);
+  const problem = needsCheck ? await fetchChannelProblem(deliveryTargets, channel) : undefined;
+  if (problem !== undefined)
+    return [{ field: 'channel', text: `#${channel.name} ${problem}. Until then, members get direct messages.` }];
   const target = await deliveryTargets.describe({ mode: 'channel', workspace: channel.workspace, channel });
   if (target.channel === undefined) {
     const text = `Everyone in #${channel.name} could read the titles of work items. Members get direct messages until a Jira admin confirms the channel under Site settings, in Switches.`;
@@ -123,11 +129,25 @@ async function findChannelWarnings(
   return note === undefined ? [] : [{ field: 'channel', text: note }];
 }
 
+/** Why Baton can't post in the channel. Undefined if it can, or if Slack doesn't respond. */
+async function fetchChannelProblem(
+  deliveryTargets: SettingsDeps['deliveryTargets'],
+  channel: NonNullable<PoolDraft['channel']>,
+): Promise<string | undefined> {
+  try {
+    const target = await deliveryTargets.inspect({ mode: 'channel', workspace: channel.workspace, channel });
+    return !target.ok && target.error.at === 'channel' ? target.error.problem : undefined;
+  } catch (error) {
+    if (error instanceof TransientError) return undefined;
+    throw error;
+  }
+}
+
 const keepsChannel = ({ channel }: PoolDraft, existing: Pool | undefined): boolean =>
   existing?.channel?.id === channel?.id && existing?.channel?.workspace === channel?.workspace;
 
 /**
- * Returns the channel with its name in Slack. A channel that is already in use is left to the daily check. Any editor
+ * Returns the channel with its name in Slack. A channel that is already in use can only get a warning. Any editor
  * may remove the channel, because that publishes nothing.
  */
 async function checkChannel(

@@ -250,6 +250,20 @@ describe('a pool’s channel', () => {
     expect(accepted(await shop.editPool({}, 'ben')).warnings).toEqual([]);
   });
 
+  it('gets a warning once it is archived, which blocks no other change', async () => {
+    await shop.editPool(channel(RELEASES));
+    accepted(await shop.call('ada', 'pools/confirm-channel', { teamId: TEAM, channel: RELEASES }));
+    const { draft: pool } = accepted(await shop.call('ada', 'pools/get', { id: shop.pool }));
+    const check = async () => accepted(await shop.call('ada', 'pools/check', { id: shop.pool, pool }));
+    expect(await check()).toEqual({ faults: [], warnings: [] });
+
+    shop.sandbox.slack.archive({ team: TEAM, channel: RELEASES, archived: true });
+
+    const text = expect.stringMatching(/^#releases .* is archived\. Restore the channel.* direct messages/);
+    expect(await check()).toEqual({ faults: [], warnings: [{ field: 'channel', text }] });
+    expect(await shop.editPool({ capacity: 3 })).toMatchObject({ ok: true });
+  });
+
   it('can’t be an archived channel, or an unconfirmed one shared with other companies', async () => {
     for (const id of ['C0OLDNEWS', 'C0LAUNCH1'])
       expect(await shop.editPool(channel(id))).toMatchObject({ field: 'channel' });
