@@ -34,6 +34,7 @@ it('lets a space admin set up routing from nothing by keyboard, within the page�
   await page.getByText('If Priority is “Highest”, ask the person on call.').waitFor();
   await page.getByRole('list', { name: 'First turns' }).getByText('Cleo Dale').waitFor();
   await page.getByText('3 of the last 3 work items').waitFor();
+  await page.getByText('New pool: Lighthouse shop').waitFor();
   expect(await wordsOn(page)).toBeLessThanOrEqual(200);
   expect(await countOn(page, 'input, [role="switch"], span[role="button"]')).toBeLessThanOrEqual(15);
 

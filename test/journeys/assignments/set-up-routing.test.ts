@@ -28,6 +28,13 @@ describe('testing a setup', () => {
   const tested = async (changes?: object, sample?: object) =>
     accepted(await story.call('ben', 'routing/test-setup', { space: 'SHOP', setup: { ...SETUP, ...changes }, sample }));
 
+  it('names the pool that publishing creates', async () => {
+    const pool = await sitePool(NAME);
+
+    expect((await tested()).newPool).toBe(`${NAME} 2`);
+    expect((await tested({ pool, rules: [EVERYTHING] })).newPool).toBeUndefined();
+  });
+
   it('shows who gets what and who is on call, but stores nothing and tells no one', async () => {
     await story.createItem(ADA, { summary: 'Down', priority: { name: 'Highest' } });
     await story.settle(1);

@@ -56,6 +56,8 @@ export type WorkSample = DeepReadonly<z.output<typeof workSample>>;
 
 export type SetupTestView = {
   sample: WorkSample;
+  /** The name of the pool that publishing would create. */
+  newPool?: string;
   /** The members who can be assigned in the space, with the number of work items that they would have got. */
   people: readonly { id: string; count: number }[];
   /** The work items that would have found no one. */

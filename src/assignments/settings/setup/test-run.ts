@@ -26,7 +26,7 @@ const SHOWN_SHIFTS = 4;
 export async function testSetup(
   deps: SettingsDeps,
   space: Project,
-  { pool, rotation, table: { rules } }: CheckedSetup,
+  { pool, draft, rotation, table: { rules } }: CheckedSetup,
   earlierSample: WorkSample | undefined,
 ): Promise<Answer<SetupTestView>> {
   const now = deps.clock.now();
@@ -52,6 +52,7 @@ export async function testSetup(
   if (isAboutToEnd(deps.clock)) return refused('The test took too long. You can publish without it.');
   return answered({
     sample,
+    newPool: draft?.name,
     isIncomplete,
     people: (teamAt?.(now).members ?? [])
       .filter(({ isAssignable }) => isAssignable)

@@ -64,6 +64,7 @@ export const routingSetupTexts = {
     what: 'the test',
     noPeople: 'Add people to see who would have gotten the latest work items.',
     incomplete: 'The test continues when the settings are complete.',
+    newPool: (name: string) => `New pool: ${name}`,
     noWork: 'Nothing to test yet',
     found: (found: number, all: number) => `${found} of the last ${plural(all, '# work item', '# work items')}`,
     foundEnd: 'would have found someone.',

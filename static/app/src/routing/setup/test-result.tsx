@@ -56,8 +56,15 @@ export function useSetupTest(space: string, draft: RoutingSetupInput): SetupTest
 export const TestResult = ({ test, people }: { test: SetupTest; people: PeopleNames }): ReactElement => (
   <Loaded query={test.query} what={texts.what}>
     {(answer) => {
-      if (answer.ok) return <Shares result={answer.value} names={people} />;
-      return answer.faults ? <p className="secondary">{texts.incomplete}</p> : <Refusal reason={answer.error} />;
+      if (!answer.ok)
+        return answer.faults ? <p className="secondary">{texts.incomplete}</p> : <Refusal reason={answer.error} />;
+      const { newPool } = answer.value;
+      return (
+        <>
+          <Shares result={answer.value} names={people} />
+          {newPool === undefined ? null : <p className="secondary">{texts.newPool(newPool)}</p>}
+        </>
+      );
     }}
   </Loaded>
 );
