@@ -8,11 +8,11 @@ import { useCheckedRights } from '../panel/checked-rights';
 import { type PeopleNames, usePeople } from '../people/people';
 import { PersonLine } from '../people/person-line';
 import { assignmentTexts as texts } from '../texts/assignment';
-import { Outcome } from '../ui/feedback';
+import { Outcome, Refusal } from '../ui/feedback';
 import { Menu } from '../ui/menu';
 import { PlainButton } from '../ui/plain-button';
 import type { Tone } from '../ui/tone';
-import { showAssignment } from './act';
+import { type AssignmentMutation, showAssignment } from './act';
 import styles from './assignment.module.css';
 import { useAssignmentControls } from './controls';
 import { PhraseText, phraseText } from './phrase-text';
@@ -57,9 +57,10 @@ export function AssignmentCard({ view, names, isNext }: Props): ReactElement {
         </Suspense>
       ) : null}
       <div className={`actions ${styles.actions}`}>
-        {buttons.map(({ label, choose }) => (
+        {buttons.map(({ label, hint, choose }) => (
           <PlainButton
             key={label}
+            title={hint}
             appearance={isNext && PRIMARY_LABELS.includes(label) ? 'primary' : 'default'}
             isBusy={mutation.isPending}
             onClick={choose}
@@ -73,10 +74,16 @@ export function AssignmentCard({ view, names, isNext }: Props): ReactElement {
           </button>
         )}
       </div>
-      <Outcome change={mutation} what={texts.failed} />
+      <ActionOutcome mutation={mutation} />
       {explanation && isExplained && <ExplanationSection explanation={explanation} people={people} />}
     </Card>
   );
+}
+
+/** Why an action failed, or asked no one. */
+function ActionOutcome({ mutation }: { mutation: AssignmentMutation }): ReactElement {
+  const notice = mutation.data?.ok ? mutation.data.value.notice : undefined;
+  return notice === undefined ? <Outcome change={mutation} what={texts.failed} /> : <Refusal reason={notice} />;
 }
 
 function toneOf({ isSearching, holder }: AssignmentView): Tone {
@@ -100,7 +107,7 @@ export function BareActions({ view, onChange }: BareProps): ReactElement {
         ))}
         <Menu {...menu} label={buttons.length === 0 ? texts.bareMenu : undefined} />
       </div>
-      <Outcome change={mutation} what={texts.failed} />
+      <ActionOutcome mutation={mutation} />
     </>
   );
 }

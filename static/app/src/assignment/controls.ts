@@ -32,6 +32,7 @@ export function useAssignmentControls(
   });
   const asking = (type: ActionForm['type'], label = texts.actions[type]): MenuItem => ({
     label: `${label}…`,
+    hint: texts.hints[type],
     choose: () => {
       mutation.reset();
       openDialog('assignment', dialogInput(type, { ...view, actions }), onChange);
@@ -45,11 +46,11 @@ export function useAssignmentControls(
       case 'leave-unassigned':
         return [direct(type)];
       case 'route-again':
-        return [isUnassigned ? direct(type, texts.find) : direct(type)];
+        return [isUnassigned ? direct(type, texts.find) : { ...direct(type), hint: texts.hints[type] }];
       case 'reassign':
         return [asking(type)];
       case 'take-over':
-        return [needsReason ? asking(type) : direct(type)];
+        return [needsReason ? asking(type) : { ...direct(type), hint: texts.hints[type] }];
       case 'assign':
         if (suggested === undefined || needsReason) return [asking(type)];
         return [direct(type), asking(type, texts.chooseOther)];

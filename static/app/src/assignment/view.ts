@@ -14,13 +14,18 @@ export type ActionForm = {
   round?: number;
   needsReason?: boolean;
   isHeld?: boolean;
+  warning?: string;
 };
 
-export const dialogInput = (type: ActionForm['type'], { round, actions, holder }: AssignmentView): ActionForm => ({
+export const dialogInput = (
+  type: ActionForm['type'],
+  { round, actions, holder, warning }: AssignmentView,
+): ActionForm => ({
   type,
   round,
   needsReason: actions.some((action) => action.type === type && action.needsReason),
   isHeld: holder !== undefined,
+  warning,
 });
 
 export function peopleNamedIn({

@@ -10,6 +10,7 @@ import { dialogTexts as texts } from '../texts/dialog';
 import { formatDayOrInstant } from '../ui/dates';
 import { Outcome } from '../ui/feedback';
 import { SelectField } from '../ui/field';
+import { Status } from '../ui/status';
 import { TextAreaField } from '../ui/text-area-field';
 import { DialogForm } from './dialog-form';
 import type { DialogProps } from './dialogs';
@@ -20,7 +21,7 @@ const PERSON = ':person';
 
 /** Asks who should get the work item, and why. */
 export function AssignmentDialog(props: DialogProps<'assignment'>): ReactElement {
-  const { type, round, needsReason, isHeld = false, workItem, close } = props;
+  const { type, round, needsReason, isHeld = false, warning, workItem, close } = props;
   const mutation = useAssignmentMutation(close);
   const [target, setTarget] = useState(type === 'assign' ? PERSON : NEXT);
   const [person, setPerson] = useState<ShownPerson>();
@@ -42,11 +43,17 @@ export function AssignmentDialog(props: DialogProps<'assignment'>): ReactElement
   return (
     <DialogForm
       title={texts.assignment.titles[type](workItem?.key)}
+      subtitle={assignmentTexts.hints[type]}
       confirm={assignmentTexts.actions[type]}
       isSending={mutation.isPending}
       send={send}
       close={close}
     >
+      {warning === undefined ? null : (
+        <p>
+          <Status tone="warning" label={warning} />
+        </p>
+      )}
       {type === 'reassign' ? (
         <TargetField workItemId={workItem?.id} isHeld={isHeld} value={target} onChange={setTarget} />
       ) : null}

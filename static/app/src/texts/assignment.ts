@@ -12,6 +12,13 @@ export const assignmentTexts = {
     'route-again': 'Route again',
     'leave-unassigned': 'Leave unassigned',
   },
+  /** How the actions that change the assignee differ. */
+  hints: {
+    'take-over': 'Become the assignee now',
+    assign: 'Make someone the assignee now',
+    reassign: 'Offer it to someone else',
+    'route-again': 'Let the rules choose',
+  },
   leftUnassigned: 'You left it unassigned',
   chooseOther: 'Choose someone else',
   tryAgain: 'Try again',

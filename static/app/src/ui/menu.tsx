@@ -7,7 +7,13 @@ import { itemForKey } from './arrow-keys';
 import styles from './menu.module.css';
 
 /** The menu looks busy during the reads and writes that `choose` starts, and until a promise that it returns settles. */
-export type MenuItem = { label: string; choose: () => unknown; startsGroup?: boolean };
+export type MenuItem = {
+  label: string;
+  /** A second line, for items that are easily confused. */
+  hint?: string;
+  choose: () => unknown;
+  startsGroup?: boolean;
+};
 
 type Props = {
   /** The name that completes “More actions for …”. */
@@ -89,7 +95,7 @@ export function Menu({ name, items, label, icon, loadItems }: Props): ReactNode 
           onMouseDown={preventFocusChange}
           onBlur={({ currentTarget, relatedTarget }) => setOpen(currentTarget.contains(relatedTarget))}
         >
-          {offered.map(({ label, choose, startsGroup }) => (
+          {offered.map(({ label, hint, choose, startsGroup }) => (
             <button
               key={label}
               type="button"
@@ -99,6 +105,7 @@ export function Menu({ name, items, label, icon, loadItems }: Props): ReactNode 
               onClick={() => run(choose)}
             >
               {label}
+              {hint === undefined ? null : <span className={`subtle ${styles.hint}`}>{hint}</span>}
             </button>
           ))}
           {note && (
