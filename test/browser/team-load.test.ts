@@ -1,17 +1,20 @@
 import { text } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
 import { account, berlin, OFFICE_HOURS, openHelpDesk } from '../support/help-desk';
+import { accepted, step } from '../support/story';
 import { seriousFaults } from './axe';
 import { activate, button, confirm, pick, pickInMenu, pressOn } from './keys';
 import { dialogOn, focusOn, pageForEach, pressKeys } from './page';
 
 let desk: Awaited<ReturnType<typeof openHelpDesk>>;
+let pool: string;
 
 /** Two days of work. The last work item, SHOP-7, is still on offer. */
 const opened = pageForEach({
   async open() {
     desk = await openHelpDesk({ port: 0 });
-    await desk.rules([{ pool: await desk.pool({ hours: OFFICE_HOURS, capacity: 4 }), acceptMinutes: 30 }]);
+    pool = await desk.pool({ hours: OFFICE_HOURS, capacity: 4 });
+    await desk.rules([{ pool, acceptMinutes: 30 }]);
     for (const minutes of [40, 5, 12, 20]) {
       if (minutes === 20) await desk.until(berlin(15, '10:00'));
       const id = await desk.report();
@@ -97,4 +100,39 @@ it('asks the lead in My work about work whose assignee was removed, and lets her
   await pickInMenu(page, 'SHOP-8', 'Leave unassigned');
 
   await page.getByText('You left it unassigned').waitFor();
+});
+
+it('lists rejected work, warns before assigning it, and counts work in shadow mode as the summary does', async () => {
+  const { page, sandbox } = opened;
+  const definition = await desk.story.define('Spending', [step(['ben'])]);
+  const labeled = (label: string) => ({ op: 'is', fact: 'label', values: [label] });
+  const unapproved = { op: 'not', of: { op: 'is', fact: `approval:${definition}`, values: ['approved'] } };
+  await desk.rules([
+    { notYet: true, when: { op: 'all', of: [labeled('buy'), unapproved] } },
+    { pool, mode: 'shadow', when: labeled('trial') },
+    { pool },
+  ]);
+  const place = { kind: 'work-item', id: await desk.report({ labels: ['buy'] }) } as const;
+  await desk.after(desk.story.start('Spending', { place }));
+  accepted(await desk.after(desk.story.decide('ben', 'reject', { place, comment: 'Too dear' })));
+  await desk.report({ labels: ['trial'] });
+
+  await page.goto(`${sandbox.url}/apps/my-approvals/?accountId=${account('ada')}#/load`);
+  await page.getByText('Baton isn’t routing 2 unassigned work items in SHOP. You can route 1 now.').waitFor();
+  await pressOn(page.locator('summary', { hasText: '1 work item waits under “not yet”' }));
+  await page.getByText('The approval “Spending” was rejected.').waitFor();
+  expect(await seriousFaults(page)).toEqual([]);
+  await activate(page, 'Assign SHOP-8');
+
+  await dialogOn(page).getByText('The approval “Spending” was rejected.').waitFor();
+});
+
+it('gives names a line of their own at 400 px, and labels the top of the chart', async () => {
+  const { page, sandbox } = opened;
+  await page.setViewportSize({ width: 400, height: 1_000 });
+  await page.goto(`${sandbox.url}/apps/my-approvals/?accountId=${account('lea')}#/load`);
+  const name = page.getByRole('listitem', { name: 'Ana' }).locator('> :first-child');
+
+  expect((await name.boundingBox())?.width).toBeGreaterThan(240);
+  await page.getByText('Most in a day: 4').waitFor();
 });

@@ -33,7 +33,7 @@ function eventRows({ period: { total }, unrouted }: PoolFigures): readonly Row[]
   return [
     ...ifCounted(counts.startedInTime, timed, texts.share(total.startedInTime, timed)),
     ...EVENTS.flatMap((name) => ifCounted(counts[name], total[name])),
-    ...UNROUTED.flatMap((name) => ifCounted(teamLoadTexts.unrouted[name], sumOf(name))),
+    ...UNROUTED.flatMap((name) => ifCounted(texts.unrouted[name], sumOf(name))),
   ];
 }
 

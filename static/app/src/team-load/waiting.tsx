@@ -9,6 +9,7 @@ import { openDialog } from '../dialog/open-dialog';
 import { type PeopleNames, usePeople } from '../people/people';
 import { teamLoadTexts } from '../texts/team-load';
 import { formatInstant, formatTime, isToday } from '../ui/dates';
+import { Fold } from '../ui/fold';
 import { Status } from '../ui/status';
 import styles from './team-load.module.css';
 
@@ -21,7 +22,7 @@ const ROUTER_DELAY_MS = 6_000;
 type Props = LoadView & { children: ReactNode };
 
 export function WaitingWork({ waiting, isWaitingCut, notYet, children }: Props): ReactElement {
-  const people = usePeople(waiting.flatMap(({ view }) => peopleNamedIn(view)));
+  const people = usePeople([...waiting, ...(notYet?.items ?? [])].flatMap(({ view }) => peopleNamedIn(view)));
   const [isAll, setAll] = useState(false);
   const assign = ({ id, key, view }: WaitingItem): void =>
     openDialog('assignment', { ...dialogInput('assign', view), workItem: { id, key } }, refresh);
@@ -39,9 +40,6 @@ export function WaitingWork({ waiting, isWaitingCut, notYet, children }: Props):
             ? texts.noneReady
             : texts.answer(waiting.length, isWaitingCut)}
         </h2>
-        {notYet && (
-          <p className="secondary">{texts.notYet(notYet.count, notYet.isCut, formatInstant(notYet.oldestSince))}</p>
-        )}
       </header>
       <ul>
         {waiting.slice(0, isAll ? undefined : INITIAL_ROWS).map((item) => (
@@ -56,8 +54,26 @@ export function WaitingWork({ waiting, isWaitingCut, notYet, children }: Props):
         </p>
       ) : null}
       {isWaitingCut && waiting.length > 0 ? <p className="subtle">{texts.cut}</p> : null}
+      {notYet && <NotYetWork {...notYet} people={people} assign={assign} />}
       {children}
     </section>
+  );
+}
+
+type NotYetProps = NonNullable<LoadView['notYet']> & { people: PeopleNames; assign: (item: WaitingItem) => void };
+
+function NotYetWork({ count, isCut, oldestSince, items, people, assign }: NotYetProps): ReactElement {
+  return (
+    <div className={styles.more}>
+      <Fold title={texts.notYet(count, isCut)} note={texts.since(count, formatInstant(oldestSince))} isLazy>
+        <ul>
+          {items.map((item) => (
+            <Row key={item.id} item={item} people={people} assign={() => assign(item)} />
+          ))}
+        </ul>
+        {items.length < count ? <p className="subtle">{texts.notYetCut}</p> : null}
+      </Fold>
+    </div>
   );
 }
 
@@ -66,6 +82,7 @@ type RowProps = { item: WaitingItem; people: PeopleNames; assign: () => void };
 function reasonToWait({ view, offerEndsAt, obstacle }: WaitingItem, people: PeopleNames): string {
   const { headline, details, problem, offeredTo, suggested } = view;
   if (problem !== undefined) return phraseText(problem, people);
+  if (view.warning !== undefined) return view.warning;
   if (offeredTo !== undefined && offerEndsAt !== undefined)
     return texts.offered(people.nameOf(offeredTo), (isToday(offerEndsAt) ? formatTime : formatInstant)(offerEndsAt));
   if (obstacle === 'unavailable') return texts.unavailable;

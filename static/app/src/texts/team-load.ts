@@ -3,6 +3,8 @@ import { formatNumber } from '../ui/locale';
 import { plural } from './plural';
 
 const MAX_NAMED = 2;
+/** Spreadsheets find the export's columns by these titles. */
+const UNROUTED = { routable: 'Never routed', released: 'Unassigned by a person', withoutRule: 'Matched no rule' };
 
 function atCapacity(names: readonly string[]): string {
   const who = names.length > MAX_NAMED ? `${formatNumber(names.length)} people` : list(names);
@@ -34,8 +36,10 @@ export const teamLoadTexts = {
       return `${isCut ? 'More than ' : ''}${plural(count, '# work item is waiting', '# work items are waiting')}`;
     },
     noneReady: 'No work is ready to assign',
-    notYet: (count: number, isCut: boolean, since: string) =>
-      `${isCut ? 'At least ' : ''}${plural(count, '# work item waits under “not yet”,', '# work items wait under “not yet”, the oldest')} since ${since}.`,
+    notYet: (count: number, isCut: boolean) =>
+      `${isCut ? 'At least ' : ''}${plural(count, '# work item waits', '# work items wait')} under “not yet”`,
+    since: (count: number, time: string) => `${count === 1 ? 'Since' : 'The oldest since'} ${time}`,
+    notYetCut: 'Only the oldest ones are listed, if you can open them.',
     cut: 'These are the most urgent ones that you can open.',
     showAll: (count: number) => `Show all ${formatNumber(count)}`,
     showFewer: 'Show fewer',
@@ -57,7 +61,7 @@ export const teamLoadTexts = {
     undecided: 'No offer was accepted or missed',
     half: (duration: string) => `Half of the work was accepted within ${duration}.`,
     chart: 'Offers per day. The export under Details has the same figures.',
-    peak: (count: number) => `${formatNumber(count)} a day`,
+    peak: (count: number) => `Most in a day: ${formatNumber(count)}`,
     today: 'Today',
     inTime: 'In time',
   },
@@ -79,7 +83,7 @@ export const teamLoadTexts = {
     toStart: 'To start work',
     toAnswer: 'To accept an offer',
   },
-  unrouted: { routable: 'Never routed', released: 'Unassigned by a person', withoutRule: 'Matched no rule' },
+  unrouted: UNROUTED,
   details: {
     title: 'Details',
     note: 'Times, offers per person, hand-overs, and export',
@@ -88,6 +92,7 @@ export const teamLoadTexts = {
     p90: '9 in 10 within',
     events: 'What else happened',
     workItems: 'Work items',
+    unrouted: { ...UNROUTED, withoutRule: 'Matched no rule, or one in shadow mode' },
     person: 'Person',
     none: '–',
     share: (part: number, all: number) => `${formatNumber(part)} of ${formatNumber(all)}`,

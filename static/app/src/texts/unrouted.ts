@@ -11,6 +11,11 @@ export const unroutedTexts = {
   },
   neverRouted: (count: number, isCut: boolean, space: string) =>
     `${isCut ? 'At least ' : ''}${plural(count, `# older work item in ${space} was`, `# older work items in ${space} were`)} never routed.`,
+  notRouted(count: number, isCut: boolean, space: string, routable: number) {
+    const counted = plural(count, '# unassigned work item', '# unassigned work items');
+    const offer = routable === 0 ? '' : ` You can route ${formatNumber(routable)} now.`;
+    return `Baton isn’t routing ${isCut ? 'at least ' : ''}${counted} in ${space}.${offer}`;
+  },
   reason: 'Baton routes only new work by itself. You’ll see who would get what before anything changes.',
   open: 'Preview routing…',
   held: (time: string) =>

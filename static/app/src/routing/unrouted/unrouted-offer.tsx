@@ -1,6 +1,6 @@
 import Button from '@atlaskit/button/new';
 import { useQuery } from '@tanstack/react-query';
-import { type ReactElement, useEffect, useRef, useState } from 'react';
+import { type ReactElement, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { Answer } from '../../../../../src/app/contract';
 import type { BatchView, UnroutedCount } from '../../../../../src/assignments/unrouted/contract';
 import { outdate, query } from '../../api';
@@ -22,12 +22,14 @@ function pollInterval(answer: Answer<BatchView | null> | undefined): number | fa
 }
 
 /** Offers to route a space's existing work, and then shows the progress. */
-export function UnroutedOffer({ count: { space, routable, isCut, mayRoute }, pool }: Props): ReactElement {
+export function UnroutedOffer({ count, pool }: Props): ReactElement {
+  const { space } = count;
+  const Offer = pool === undefined ? OfferInSpace : OfferInPool;
   const [isOpen, setOpen] = useState(false);
   const { data } = useQuery({
     ...query('unrouted/progress', { space, pool }),
     ...polled<Answer<BatchView | null>>((state) => pollInterval(state.data)),
-    enabled: ({ state }) => (mayRoute && routable > 0) || pollInterval(state.data) !== false,
+    enabled: ({ state }) => hasOffer(count) || pollInterval(state.data) !== false,
   });
   const batch = data?.ok ? data.value : null;
   const isRunning = batch?.state === 'running';
@@ -40,26 +42,48 @@ export function UnroutedOffer({ count: { space, routable, isCut, mayRoute }, poo
 
   return (
     <>
-      {mayRoute && routable > 0 && !isRunning ? (
-        <div className={pool === undefined ? styles.offer : styles.row}>
-          {pool === undefined ? (
-            <div>
-              <strong>{texts.question(routable, isCut, space)}</strong>
-              <p className="subtle">{texts.reason}</p>
-            </div>
-          ) : (
-            <p className="secondary">{texts.neverRouted(routable, isCut, space)}</p>
-          )}
-          <Button spacing={pool === undefined ? 'default' : 'compact'} onClick={() => setOpen(true)}>
-            {texts.open}
-          </Button>
-        </div>
-      ) : null}
+      {isRunning ? null : <Offer count={count} open={() => setOpen(true)} />}
       <p className={styles.progress} role="status">
         {batch && <Progress batch={batch} space={space} />}
       </p>
       {isOpen ? <PreviewDialog space={space} pool={pool} close={() => setOpen(false)} /> : null}
     </>
+  );
+}
+
+const hasOffer = ({ mayRoute, routable }: UnroutedCount): boolean => mayRoute && routable > 0;
+
+type OfferProps = { count: UnroutedCount; open: () => void };
+
+const OfferInSpace = ({ count, open }: OfferProps): ReactNode =>
+  hasOffer(count) && (
+    <div className={styles.offer}>
+      <div>
+        <strong>{texts.question(count.routable, count.isCut, count.space)}</strong>
+        <p className="subtle">{texts.reason}</p>
+      </div>
+      <Button onClick={open}>{texts.open}</Button>
+    </div>
+  );
+
+/** Counts all unassigned work that Baton doesn't route, as the lead's summary does. */
+function OfferInPool({ count, open }: OfferProps): ReactNode {
+  const { space, routable, released, withoutRule, isCut, mayRoute } = count;
+  const total = routable + released + withoutRule;
+  if (total === 0) return null;
+  const text =
+    routable === total
+      ? texts.neverRouted(total, isCut, space)
+      : texts.notRouted(total, isCut, space, mayRoute ? routable : 0);
+  return (
+    <div className={styles.row}>
+      <p className="secondary">{text}</p>
+      {hasOffer(count) && (
+        <Button spacing="compact" onClick={open}>
+          {texts.open}
+        </Button>
+      )}
+    </div>
   );
 }
 
