@@ -108,7 +108,13 @@ async function loadShadowChoices(
     if (explainedAt === undefined) return [];
     const { data: event } = assignmentEvent.safeParse((await audit.read(id, [explainedAt])).get(explainedAt)?.event);
     if (event?.type !== 'assignment.resolved' || event.outcome !== 'shadow') return [];
-    const choice = { key: item.key, title: item.title, chosen: event.to, assignee: item.assignee };
+    const choice = {
+      key: item.key,
+      title: item.title,
+      rule: event.ruleName,
+      chosen: event.to,
+      assignee: item.assignee,
+    };
     return target.kind === 'space' || event.pool === target.id ? [choice] : [];
   });
   return choices.flat();

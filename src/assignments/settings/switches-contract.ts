@@ -14,7 +14,8 @@ export type SwitchView = SwitchTarget & {
 /** How many tested work items would go to `pool` in each switch position. No `pool` means that they aren't routed. */
 export type RuleDestination = { pool?: string; isShadow: boolean; counts: Record<SwitchPosition, number> };
 
-export type ShadowChoice = { key: string; title: string; chosen?: string; assignee?: string };
+/** `rule` is the name of the rule that chose. */
+export type ShadowChoice = { key: string; title: string; rule?: string; chosen?: string; assignee?: string };
 
 export type SwitchPreview = {
   /** Counts of the open assignments. `isCut` is set if counting stopped at the limit. */

@@ -49,7 +49,7 @@ it.each(['space', 'support'] as const)(
 
     expect([shop.read('ben'), shop.read('cleo')]).toEqual([[], []]);
     expect(accepted(await shop.admin('switches/preview', shop[which])).choices).toEqual([
-      { key: 'SHOP-3', title: 'Cart is empty', chosen: BEN },
+      { key: 'SHOP-3', title: 'Cart is empty', rule: 'Bugs', chosen: BEN },
     ]);
     expect(accepted(await shop.admin('settings/history')).rows).toContainEqual(
       expect.objectContaining({ by: ADA, before: 'on', after: 'shadow' }),

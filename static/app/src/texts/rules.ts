@@ -27,6 +27,13 @@ export const ruleCardTexts = {
   remove: 'Remove',
   count: (count: number, day: string) => `${formatNumber(count)} since ${day}`,
   countHint: 'Work items that this rule applied to under its present name. Those with a security level aren’t counted.',
+  choices: {
+    open: 'Recorded choices',
+    what: 'the recorded choices',
+    about: (tested: number) =>
+      `Of the latest ${plural(tested, 'work item', '# work items')} that you can open. Nobody was asked.`,
+    none: 'This rule recorded no choice for the latest work items that you can open.',
+  },
   menu: (number: number) => `rule ${number}`,
   moveAbove: (number: number) => `Move above rule ${number}`,
 };
@@ -66,7 +73,10 @@ export const ruleModes = {
     label: 'Suggests first',
     hint: 'The lead confirms each choice. After 8 working hours, or the time to accept if on call, Baton offers the work itself.',
   },
-  shadow: { label: 'Shadow', hint: 'Baton only records its choice.' },
+  shadow: {
+    label: 'Shadow',
+    hint: 'Baton only records its choice. Nobody gets the work, not even from the rules below.',
+  },
   off: { label: 'Off', hint: 'Work items skip this rule.' },
 };
 
@@ -146,6 +156,7 @@ export const ruleOptionTexts = {
   seconds: 'seconds',
   fallback: (pool: string) => `Then try ${pool}`,
   fallbackHint: 'If nobody accepts, Baton tries this pool before the lead decides.',
+  coverHint: 'If nobody can take the work in time, Baton tries this pool.',
   start: (time: string) => `${time} to start`,
   startHint: 'Then Baton reminds the assignee. After twice this time, it tells the lead.',
   takesBack: {

@@ -37,6 +37,7 @@ export const switchesTexts = {
     off: 'Baton skips the rules of this pool, so the next matching rule decides. It stops paging the pool for urgent work. Members keep their work and can reassign it.',
   },
   shadow: 'Baton records who it would choose for new work items. It asks nobody and sets no assignee.',
+  rulesBelow: 'The rules below this pool’s rules don’t get that work either.',
   on: 'New work items are offered or assigned as their rules say. Those that came in meanwhile stay as they are.',
 
   title: {

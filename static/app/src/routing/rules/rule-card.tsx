@@ -1,6 +1,6 @@
 import Button from '@atlaskit/button/new';
 import Lozenge from '@atlaskit/lozenge';
-import type { ReactElement, ReactNode } from 'react';
+import { type ReactElement, type ReactNode, useState } from 'react';
 import type { PoolSummary, RuleCounts, RuleInput, TableView } from '../../../../../src/assignments/settings/contract';
 import { type FormPart, isWithin } from '../../form/part';
 import { DragHandle, type Reorder } from '../../form/reorder';
@@ -13,6 +13,7 @@ import { Menu } from '../../ui/menu';
 import { unlessUnfinished } from '../../ui/unfinished';
 import { Notice } from '../notice';
 import { hasOwnName } from './draft';
+import { RuleChoices } from './rule-choices';
 import { RuleSentence } from './rule-sentence';
 import type { TableEditor } from './table-editor';
 import { useFactNames } from './vocabulary';
@@ -35,6 +36,9 @@ export function RuleCard({ view, editor, pools, counts, part, rowKey, index, reo
   const open = useOpen();
   const fields = useFactNames();
   const { value: rule, path } = part;
+  const [showsChoices, setShowsChoices] = useState(false);
+  const shadowName = nameInShadow(view, rowKey);
+  const choices = { isOpen: showsChoices, toggle: () => setShowsChoices(!showsChoices) };
   const rulesBelow = draft.rows.length - 1 - index;
   const isHere = ({ field }: { field: string }): boolean => isWithin(field, path);
 
@@ -65,7 +69,6 @@ export function RuleCard({ view, editor, pools, counts, part, rowKey, index, reo
   const tools = (
     <>
       {rule.mode === 'automatic' ? null : <Lozenge>{ruleModes[rule.mode].label}</Lozenge>}
-      {counts === undefined || rowKey < 0 ? null : <Count counts={counts} name={rule.name} />}
       <Menu name={texts.menu(index + 1)} items={items} />
     </>
   );
@@ -76,6 +79,11 @@ export function RuleCard({ view, editor, pools, counts, part, rowKey, index, reo
       number={index + 1}
       name={hasOwnName(rule, fields) ? rule.name : undefined}
       handle={rulesBelow > 0 && <DragHandle label={rulesTexts.move(index + 1)} {...reorder.handle(index)} />}
+      note={
+        rowKey < 0 ? undefined : (
+          <Count counts={counts} name={rule.name} choices={shadowName === undefined ? undefined : choices} />
+        )
+      }
       tools={tools}
     >
       <RuleSentence view={view} part={part} pools={pools} isNew={rowKey < 0} isFirst={index === 0} />
@@ -91,15 +99,37 @@ export function RuleCard({ view, editor, pools, counts, part, rowKey, index, reo
           )}
         </Notice>
       ))}
+      {showsChoices && shadowName !== undefined ? <RuleChoices space={view.space.key} rule={shadowName} /> : null}
     </SentenceCard>
   );
 }
 
 const namesPool = ({ pool, fallbackPool }: RuleInput, id: string): boolean => pool === id || fallbackPool === id;
 
-const Count = ({ counts: { since, rules }, name }: { counts: RuleCounts; name: string | undefined }): ReactNode =>
-  since === undefined ? null : (
-    <span className="secondary" title={texts.countHint}>
-      {texts.count(rules.find((each) => each.name === name)?.count ?? 0, formatIsoDate(since))}
-    </span>
+/** The name of the published rule, if it only records its choices. */
+function nameInShadow({ table, space }: TableView, rowKey: number): string | undefined {
+  const rule = table.rules[rowKey];
+  if (rule === undefined || rule.notYet || rule.mode === 'off') return undefined;
+  return rule.mode === 'shadow' || space.isShadow ? rule.name : undefined;
+}
+
+/** With `choices`, the count opens the list of what shadow mode recorded. */
+type CountProps = Pick<Props, 'counts'> & { name?: string; choices?: { isOpen: boolean; toggle: () => void } };
+
+function Count({ counts, name, choices }: CountProps): ReactNode {
+  if (counts === undefined) return null;
+  const count = counts.rules.find((each) => each.name === name)?.count ?? 0;
+  const text = counts.since && texts.count(count, formatIsoDate(counts.since));
+  const hint = text && texts.countHint;
+  if (choices === undefined)
+    return (
+      <span className="secondary" title={hint}>
+        {text}
+      </span>
+    );
+  return (
+    <button type="button" className="link" title={hint} aria-expanded={choices.isOpen} onClick={choices.toggle}>
+      {text ?? texts.choices.open}
+    </button>
   );
+}

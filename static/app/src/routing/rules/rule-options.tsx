@@ -122,11 +122,16 @@ function fallbackOption(part: RulePart, pools: readonly PoolSummary[]): Optional
     .map(({ id, name }) => ({ value: id, label: name }));
   return optional(member(part, 'fallbackPool'), {
     label: ruleLabels.fallbackPool,
-    applies: needsAcceptance && options.length > 0,
+    applies: options.length > 0,
     create: () => options[0]?.value ?? '',
     words: (id) => texts.fallback(nameOfPool(id, pools)),
     form: (chosen) => (
-      <SelectField {...bind(chosen)} label={ruleLabels.pool} hint={texts.fallbackHint} options={options} />
+      <SelectField
+        {...bind(chosen)}
+        label={ruleLabels.pool}
+        hint={needsAcceptance ? texts.fallbackHint : texts.coverHint}
+        options={options}
+      />
     ),
   });
 }

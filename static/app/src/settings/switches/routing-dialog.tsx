@@ -41,6 +41,7 @@ export function RoutingDialog({ target, wanted, want }: Props): ReactElement {
       <div className={layout.stack}>
         <Outcome change={change} what={texts.failed} />
         <p>{wanted === 'off' ? texts[kind].off : texts[wanted]}</p>
+        {kind === 'pool' && wanted === 'shadow' ? <p>{texts.rulesBelow}</p> : null}
         <Answered query={preview} what={texts.what.preview}>
           {(found) => <SwitchImpact target={target} wanted={wanted} preview={found} />}
         </Answered>

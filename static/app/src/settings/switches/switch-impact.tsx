@@ -32,7 +32,7 @@ export function SwitchImpact(props: Props): ReactElement {
           </div>
         </section>
       )}
-      {wanted === 'on' && preview.choices.length > 0 ? <Choices choices={preview.choices} /> : null}
+      {wanted === 'on' && preview.choices.length > 0 ? <ShadowChoices choices={preview.choices} /> : null}
     </>
   );
 }
@@ -74,7 +74,7 @@ const Side = ({
   </div>
 );
 
-function Choices({ choices }: Pick<SwitchPreview, 'choices'>): ReactElement {
+export function ShadowChoices({ choices }: Pick<SwitchPreview, 'choices'>): ReactElement {
   const people = usePeople(choices.flatMap(({ chosen, assignee }) => [chosen, assignee]));
   const nameOf = (id: string | undefined): string => (id === undefined ? texts.choices.none : people.nameOf(id));
   return (
