@@ -22,9 +22,11 @@ export type Company = Awaited<ReturnType<typeof openCompany>>;
 export const times = <T>(count: number, make: (nth: number) => T): T[] =>
   Array.from({ length: count }, (_, n) => make(n));
 
-/** The size of a site of 500 people. Each routed space has its own pool. */
+/** The size of a site of 500 people. Each routed space has its own pool, whose members are a Jira group. */
 export const SIZE = { people: 500, spaces: 8, routedSpaces: 5, wikiSpaces: 2, pages: 300 };
 const POOL_SIZE = 10;
+/** One pool is a whole department. */
+const LARGE_POOL_SIZE = 200;
 const GROUP_SIZE = 8;
 const SPACE_ADMINS = 2;
 
@@ -59,6 +61,14 @@ function layoutOf(items: number, scale: number) {
     name: `board-${n + 1}`,
     members: teamOf(300, n, GROUP_SIZE).map(account),
   }));
+  const pools = times(SIZE.routedSpaces * scale, (n) => {
+    const own = staff.slice(n * POOL_SIZE).slice(0, POOL_SIZE);
+    return {
+      group: { id: `5c0de0a1-6f35-4b2e-9d0c-1c6f9f2e${1_000 + n}`, name: `pool-${n + 1}` },
+      names: n === 0 ? [...own, ...staff.slice(POOL_SIZE - LARGE_POOL_SIZE)] : own,
+    };
+  });
+  const poolGroups = pools.map(({ group, names }) => ({ ...group, members: names.map(account) }));
   const author = (n: number) => account(staff[(n * 7) % staff.length] ?? '');
   const workItems = times(items, (n) => {
     const { id: projectId = '', key = '' } = projects[n % projects.length] ?? {};
@@ -77,17 +87,17 @@ function layoutOf(items: number, scale: number) {
   const world: World = {
     ...base,
     projects: [...base.projects, ...projects],
-    groups: [...base.groups, ...groups],
+    groups: [...base.groups, ...groups, ...poolGroups],
     spaces,
     workItems,
     pages,
   };
-  return { world, staff, groups, keys: projects.map(({ key }) => key) };
+  return { world, staff, groups, pools, keys: projects.map(({ key }) => key) };
 }
 
 /** Opens a site with pools, and automatic definitions for all spaces. Every run makes the same choices. */
 export async function openCompany({ definitions: count, items, scale = 1, quota = {} }: CompanySize) {
-  const { world, staff, groups, keys } = layoutOf(items, scale);
+  const { world, staff, groups, pools, keys } = layoutOf(items, scale);
   const routedSpaces = keys.slice(0, SIZE.routedSpaces * scale);
   const reviewers = staff.slice(100 * scale, 140 * scale);
   const desk = await openHelpDesk({ world, indexLagMs: 2_000, env: { COUNT_API_USE: 'on' } });
@@ -104,12 +114,12 @@ export async function openCompany({ definitions: count, items, scale = 1, quota 
     return chosen;
   }
 
-  const poolOf = (space: string) => staff.slice(routedSpaces.indexOf(space) * POOL_SIZE).slice(0, POOL_SIZE);
-  for (const [nth, space] of routedSpaces.entries()) {
-    const people = poolOf(space).map((name) => ({ id: account(name) }));
-    const pool = await desk.pool({ name: `Pool ${nth + 1}`, lead: people[0]?.id, people, capacity: 20 });
+  const poolOf = (space: string) => pools[routedSpaces.indexOf(space)]?.names ?? [];
+  for (const [nth, { group, names }] of pools.entries()) {
+    const lead = account(names[0] ?? '');
+    const pool = await desk.pool({ name: `Pool ${nth + 1}`, lead, people: [], groups: [group], capacity: 20 });
     const urgent = { when: is('priority', 'Highest', 'High'), pool, strategy: 'least-loaded' };
-    await desk.rules([urgent, { pool }], { space });
+    await desk.rules([urgent, { pool }], { space: routedSpaces[nth] });
   }
 
   const definitions: Review[] = [];
