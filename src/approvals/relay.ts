@@ -135,7 +135,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
       const verdict = note?.verdict ?? (await loadVerdictInCrowd(services, approval));
       await publish(approvalPublication(stored, outbox, verdict));
     }
-    if (approval.subject.kind === 'work-item' && outbox.some(mayChangeVerdict)) await tellListeners(approval);
+    if (approval.subject.kind === 'work-item' && outbox.some(mayChangeVerdict)) await tellListeners(approval, outbox);
     await notify(currentSnapshot, { created: [], updated: newsRowsOf(approval) });
     if (note === undefined) await queueSubjectSync(services, approval.subject);
   }
@@ -221,14 +221,15 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     // decision, that approval counts again. Her undo is a neutral event, so only the stale listing reveals the change.
     const areListingsStale = await services.marks.areStale(subjectApprovals);
     if (subject.kind === 'work-item' && (areListingsStale || outbox.some(mayChangeVerdict)))
-      await tellListeners(approval);
+      await tellListeners(approval, outbox);
     // This must follow `tellListeners`: if that fails, the retry has to find the listings still stale.
     await reconcileApprovals(services, onSubject, areListingsStale);
   }
 
-  async function tellListeners({ subject, definition }: Approval): Promise<void> {
-    for (const listener of listeners)
-      await listener.handle({ workItemId: subject.id, definition: definition.id }, services.store);
+  async function tellListeners({ subject, definition }: Approval, outbox: Outbox): Promise<void> {
+    const isDecisive = outbox.some(settlesOrEnds);
+    const change = { workItemId: subject.id, space: subject.containerId, definition: definition.id, isDecisive };
+    for (const listener of listeners) await listener.handle(change, services.store);
   }
 
   /**
@@ -293,6 +294,11 @@ const VERDICT_NEUTRAL_EVENTS = /^(step|decision|question|approver|requester|comm
 
 const mayChangeVerdict = ({ event }: { readonly event: ApprovalEvent }): boolean =>
   !VERDICT_NEUTRAL_EVENTS.test(event.type);
+
+function settlesOrEnds({ event }: { readonly event: ApprovalEvent }): boolean {
+  if (event.type === 'approval.shelved') return event.as === 'deleted';
+  return event.type === 'approval.settled' || event.type === 'approval.lapsed' || outdates(event);
+}
 
 const closesAsApproved = ({ event }: { readonly event: ApprovalEvent }): boolean =>
   event.type === 'approval.closed' && event.outcome === 'approved';

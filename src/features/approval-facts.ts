@@ -22,7 +22,14 @@ export type ApprovalFacts = {
   list(): Promise<readonly ListedDefinition[]>;
 };
 
-type ApprovalChange = { readonly workItemId: string; readonly definition: DefinitionId };
+export type ApprovalChange = {
+  readonly workItemId: string;
+  /** The ID of the work item's space, if the approval has it. */
+  readonly space?: string;
+  readonly definition: DefinitionId;
+  /** The approval has got its final outcome, or has stopped holding. Other changes seldom alter whether it counts. */
+  readonly isDecisive: boolean;
+};
 
 /**
  * Notified when an approval's state may have changed. Its events stay in the outbox until `handle` returns, so a

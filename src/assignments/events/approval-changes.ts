@@ -7,8 +7,8 @@ export const listenToApprovals = (
   open: () => Promise<{ intake: Pick<Intake, 'handleApprovalChange'> }>,
 ): ApprovalListener => ({
   refs: [CATALOG],
-  async handle({ workItemId, definition }, store) {
-    const spaces = spacesTesting(definition, await store.getMany([CATALOG]));
-    if (spaces.length > 0) await (await open()).intake.handleApprovalChange(workItemId, spaces);
+  async handle(change, store) {
+    const spaces = spacesTesting(change.definition, await store.getMany([CATALOG]));
+    if (spaces.length > 0) await (await open()).intake.handleApprovalChange(change, spaces);
   },
 });

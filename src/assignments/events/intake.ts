@@ -2,13 +2,17 @@ import { createAlarm } from '../../base/ledger/alarm';
 import { retryOnConflict } from '../../base/ledger/document';
 import type { Ports } from '../../base/ports';
 import { toAccountId } from '../../base/shared/brand';
+import { unlessRefused } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import { NEVER } from '../../base/time/instant';
+import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
+import type { ApprovalChange } from '../../features/approval-facts';
 import { mayChange, RECORD_FIELDS } from '../../site/subjects/core/edit';
 import type { Edit } from '../../site/subjects/core/model';
 import { assignmentId, isStopped } from '../core/assignment';
-import { fieldsTestedBy, mayChangeDemand, mayChangeRule, SHOWN_FIELDS } from '../core/choose/tested-fields';
+import { approvalsTestedBy } from '../core/choose/match';
+import { APPROVALS, fieldsTestedBy, mayChangeDemand, mayChangeRule, SHOWN_FIELDS } from '../core/choose/tested-fields';
 import { dependsOnFacts, markUnmatched } from '../core/jira/change';
 import { noteDisplayEdit } from '../core/jira/display';
 import { close } from '../core/jira/observe';
@@ -20,23 +24,24 @@ import { dueAt } from '../core/waiting/due';
 import { isStranded } from '../core/waiting/stranded';
 import { parseSpace, spaceRef } from '../definition/space-row';
 import type { Tables } from '../definition/tables';
-import type { Assignment } from '../schema/assignment-schema';
+import type { AssignedItem, Assignment } from '../schema/assignment-schema';
 import type { RoutedSpace, RoutingRule } from '../schema/table-schema';
 import type { Assignments } from '../store/assignments';
 import { createAssignmentQueries, type StoredAssignment } from '../store/store';
 import { routingTask } from '../store/tasks';
 import type { RoutingEvent, WorkItemEvent } from './event';
-import { differsFromMatch, toItem, toReportedItem } from './item';
+import { differsFromMatch, fieldsFor, toItem, toReportedItem } from './item';
 
 /**
- * Stores what Jira's events and searches report about a work item in its assignment, and wakes the router. It never
- * calls Jira and chooses no one. A change that may affect the routing only marks the assignment as "unmatched", which
- * makes the router read the work item and run the rules again.
+ * Stores what Jira's events and searches report about a work item in its assignment, and wakes the router. It chooses
+ * no one, and calls Jira only if an approval concerns a work item that routing doesn't know. A change that may affect
+ * the routing only marks the assignment as "unmatched", which makes the router read the work item and run the rules again.
  */
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'correlation'> & {
   assignments: Pick<Assignments, 'records'>;
-  tables: Pick<Tables, 'loadVersion'>;
+  tables: Pick<Tables, 'loadSpace' | 'loadVersion'>;
+  jira: Pick<Jira, 'fetchWorkItems'>;
 };
 
 export type Intake = {
@@ -45,7 +50,7 @@ export type Intake = {
   /** Processes work items that a search has found. */
   handleSearchResults(space: RoutedSpace, items: readonly WorkItem[]): Promise<void>;
   /** `spaces` are the IDs of the spaces whose rules test the approval. */
-  handleApprovalChange(workItemId: string, spaces: readonly string[]): Promise<void>;
+  handleApprovalChange(change: ApprovalChange, spaces: readonly string[]): Promise<void>;
 };
 
 /** `create` applies if there is no assignment yet, and `change` if there is. Undefined means nothing to store. */
@@ -77,14 +82,37 @@ export function createIntake(deps: Deps): Intake {
     if (isDue || saved.events.length > 0) await alarm.soon([id]);
   }
 
-  /**
-   * A work item without an assignment needs nothing: the router reads approvals only after it has loaded the record.
-   */
-  async function handleApprovalChange(workItemId: string, spaces: readonly string[]): Promise<void> {
-    const id = assignmentId(workItemId);
-    const update: Update = { change: (transition) => markApprovalChanged(transition, spaces) };
-    const saved = await saveUpdate(id, await records.load(id), update);
+  async function handleApprovalChange(change: ApprovalChange, spaces: readonly string[]): Promise<void> {
+    const id = assignmentId(change.workItemId);
+    const stored = await records.load(id);
+    const spaceId = stored?.state.item.space ?? change.space;
+    if (spaceId === undefined || !spaces.includes(spaceId)) return;
+    const space = await deps.tables.loadSpace(spaceId);
+    const testsApproval = (rules: readonly RoutingRule[]) => approvalsTestedBy(rules).includes(change.definition);
+    const mayBeRaised = space !== undefined && (await mayRaiseRestingWork(stored?.state, space, testsApproval));
+    const needsRecord = stored === undefined && mayBeRaised && change.isDecisive;
+    const older = needsRecord ? await fetchOlderWork(change.workItemId, space) : undefined;
+
+    const saved = await saveUpdate(id, stored, {
+      create: (now) => older && space && markApprovalChanged(mirrorItem(older, space, now)),
+      change(transition) {
+        const { next } = transition;
+        const isFollowed = dependsOnEdits(next, space) || (mayBeRaised && next.closed === undefined);
+        return isFollowed && mayBeNews(change, next) ? markApprovalChanged(transition) : undefined;
+      },
+    });
     if (saved !== 'unchanged') await alarm.soon([id]);
+  }
+
+  /**
+   * Returns the work item if it is open, and from before routing. Newer work gets its assignment from its own event,
+   * and the router reads approvals only after it has loaded that.
+   */
+  async function fetchOlderWork(workItemId: string, space: RoutedSpace): Promise<AssignedItem | undefined> {
+    const [workItem] = (await unlessRefused(deps.jira.fetchWorkItems([workItemId], fieldsFor(space, [])))) ?? [];
+    const item = workItem && toItem(workItem, space);
+    const isOlderWork = item?.space === space.id && item.createdAt < space.since;
+    return isOlderWork && item.progress !== 'closed' ? item : undefined;
   }
 
   async function handleSearchResults(space: RoutedSpace, items: readonly WorkItem[]): Promise<void> {
@@ -121,7 +149,7 @@ export function createIntake(deps: Deps): Intake {
     const editedFields = space?.testedFields?.filter((field) => edit.fields?.includes(field));
     const report = { ...toReport(event, space), isUnrelated, editedFields };
     const reported = updateFromReport(report, space, () => isRelevantEdit);
-    const mayBeRaised = isEditEvent && space !== undefined && (await mayRaiseRestingWork(edit, assignment, space));
+    const mayBeRaised = isEditEvent && space !== undefined && (await mayRaiseByEdit(edit, assignment, space));
     const update = withDisplayEdit(mayBeRaised ? withRaise(reported, report, space) : reported, edit, report);
     return isEditEvent && space?.slaFields?.length ? withSlaRead(update, edit) : update;
   }
@@ -139,14 +167,21 @@ export function createIntake(deps: Deps): Intake {
     return mayChangeRule(edit, rules) || (isSeekingHolder && mayChangeDemand(edit, rules));
   }
 
-  /** Work that Baton doesn't route, such as under a rule in shadow mode, is still paged if an edit makes it urgent. */
+  /**
+   * Work that Baton doesn't route, such as under a rule in shadow mode, is still paged if an edit or an approval makes
+   * it urgent. `mayAffect` says whether the change can make another of the rules match.
+   */
   async function mayRaiseRestingWork(
-    edit: Edit,
     assignment: Assignment | undefined,
     space: RoutedSpace,
+    mayAffect: (rules: readonly RoutingRule[]) => boolean,
   ): Promise<boolean> {
-    if (!isAtRest(assignment, space) || !mayChange(edit, space.testedFields ?? [])) return false;
-    return mayChangeRule(edit, await loadRulesUpToOnCall(space));
+    return isAtRest(assignment, space) && mayAffect(await loadRulesUpToOnCall(space));
+  }
+
+  async function mayRaiseByEdit(edit: Edit, assignment: Assignment | undefined, space: RoutedSpace): Promise<boolean> {
+    if (!mayChange(edit, space.testedFields ?? [])) return false;
+    return mayRaiseRestingWork(assignment, space, (rules) => mayChangeRule(edit, rules));
   }
 
   /** The rules that decide whether work is for the person on call. */
@@ -190,15 +225,17 @@ export function createIntake(deps: Deps): Intake {
 /**
  * Marks the assignment even if it is already marked, so that a router that has read the old approval gets a conflict.
  */
-function markApprovalChanged(
-  transition: AssignmentTransition,
-  spaces: readonly string[],
-): AssignmentTransition | undefined {
-  if (!dependsOnFacts(transition.next) || !spaces.includes(transition.next.item.space)) return undefined;
-  return markUnmatched(transition, { at: transition.at, what: 'approval' });
-}
+const markApprovalChanged = (transition: AssignmentTransition): AssignmentTransition =>
+  markUnmatched(transition, { at: transition.at, what: 'approval' });
 
-/** Edits matter for open work that Baton routes, and for work that arrived with an assignee while routing was on. */
+/**
+ * If unrouted work has no earlier state of its approvals to compare with, the router takes every mark for a change. So
+ * merely requesting an old approval again must not mark it, or it would wake someone.
+ */
+const mayBeNews = ({ isDecisive }: ApprovalChange, assignment: Assignment): boolean =>
+  isDecisive || dependsOnFacts(assignment) || assignment.matched?.checksums[APPROVALS] !== undefined;
+
+/** Edits and approvals matter for open work that Baton routes, and for work that arrived with an assignee while routing was on. */
 const dependsOnEdits = (assignment: Assignment, space: RoutedSpace | undefined): boolean =>
   dependsOnFacts(assignment) || (space?.isOn === true && isStranded(assignment, space.since));
 
