@@ -62,6 +62,14 @@ it('turns a pool off and on by keyboard', async () => {
   expect(story.read('ben').join()).toContain('SHOP-4');
 });
 
+it('says that the rules below don’t get the work of a pool in shadow mode', async () => {
+  await open('changes/switches');
+
+  await pressOn(position('Support', 'Shadow'));
+
+  await opened.page.getByRole('dialog').getByText('The rules below').waitFor();
+});
+
 it('lists where a channel is used, and switches it to off, shadow mode, and on', async () => {
   const { page } = opened;
   await story.admin('slack/set-channel', { teamId: TEAM, channel: RELEASES });
