@@ -100,6 +100,37 @@ describe('unstarted work', () => {
     expect([desk.asked(id), await duties()]).toEqual(['bert', []]);
   });
 
+  it.each([
+    ['automatic', 2],
+    ['shadow', 1],
+  ])(
+    'counts work that was created with its assignee at once, as the lead will, if its rule is %s',
+    async (mode, count) => {
+      const when = { op: 'is', fact: 'priority', values: ['Low'] };
+      await desk.rules([{ pool: poolId, when, mode }, { pool: poolId }]);
+      await desk.report({ priority: { name: 'Low' }, assignee: { accountId: account('ana') } });
+      const absence = { from: desk.sandbox.clock.now(), until: berlin(28, '00:00'), definitions: 'all', to: [] };
+
+      accepted(await desk.call('ana', 'delegations/save', absence));
+
+      expect((await duties()).flatMap(({ work }) => work)).toHaveLength(count);
+      await minutes(15);
+      expect(offersToHandOver()).toEqual([expect.stringContaining(`You haven’t started ${count} work item`)]);
+      expect(toLead()).toHaveLength(count);
+    },
+  );
+
+  it('can be reassigned in My settings at once, if it was created with its assignee', async () => {
+    const created = await desk.report({ assignee: { accountId: account('ana') } });
+    const absence = { from: desk.sandbox.clock.now(), until: berlin(28, '00:00'), definitions: 'all', to: [] };
+    accepted(await desk.call('ana', 'delegations/save', absence));
+
+    const answer = accepted(await desk.after(desk.call('ana', 'absence/hand-over', { poolId })));
+
+    expect(answer).toContain('offering 2 work items');
+    expect([desk.asked(id), desk.asked(created)].sort()).toEqual(['bert', 'chloe']);
+  });
+
   it('appears only as a count in My settings if the person can’t open it', async () => {
     await goAway('until 28 dec');
 

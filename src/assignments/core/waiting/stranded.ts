@@ -1,5 +1,6 @@
 import { MINUTE_MS } from '../../../base/shared/durations';
 import type { Assignment, Routing } from '../../schema/assignment-schema';
+import type { RoutingRule } from '../../schema/table-schema';
 import { hasBegun, isFollowedRemoval } from '../assignment';
 import { leadsIn } from '../choose/lead';
 import { hasPool, type ItemFacts, type Match, type NotYet, type RulesInForce } from '../choose/match';
@@ -41,6 +42,18 @@ export function standbyRuleOf(assignment: Assignment, { rules, isLicensed, item 
   const ruleAfterWait = assignment.holder === undefined ? rules.switched.notYet(item)?.next : undefined;
   const match = rules.switched.match(item) ?? ruleAfterWait;
   return match?.rule.mode === 'shadow' ? undefined : match;
+}
+
+/** The pool that would adopt held work, going by its last match. `rules` have the switches applied. */
+export function adoptingPoolOf(
+  assignment: Assignment,
+  { rules, version, since }: Pick<RulesInForce, 'version' | 'since'> & { readonly rules: readonly RoutingRule[] },
+): string | undefined {
+  const { matched } = assignment;
+  if (matched?.pool === undefined || !isHeldOutsideRules(assignment, since)) return undefined;
+  // After publishing, the rule may have another position.
+  const rule = matched.table === version ? rules[matched.rule ?? -1] : rules.find(({ pool }) => pool === matched.pool);
+  return rule === undefined || rule.mode === 'off' || rule.mode === 'shadow' ? undefined : rule.pool;
 }
 
 /**

@@ -2,6 +2,7 @@ import type { CommandId } from '../../../base/ledger/record';
 import { isTimeUp } from '../../../base/ledger/time-left';
 import type { Ports } from '../../../base/ports';
 import type { AccountId, Instant } from '../../../base/shared/brand';
+import { lazilyFor } from '../../../base/shared/lazily';
 import { inParallel } from '../../../base/shared/parallel';
 import { err, type Result } from '../../../base/shared/result';
 import { type Absence, longAbsencesIn } from '../../../site/people/core/absence';
@@ -13,7 +14,10 @@ import { availableAmong } from '../../core/on-call/coverage';
 import { leaveNoticesIn } from '../../core/on-call/leaves';
 import { LOOKAHEAD_DAYS } from '../../core/on-call/rotation';
 import { daysFrom, joinBy, spanOf } from '../../core/on-call/spans';
+import { applySwitches, positionOf } from '../../core/switches';
+import { adoptingPoolOf } from '../../core/waiting/stranded';
 import type { Pools } from '../../definition/pools';
+import type { Tables } from '../../definition/tables';
 import type { AssignmentCommands } from '../../router/commands';
 import type { Assignment } from '../../schema/assignment-schema';
 import type { Pool } from '../../schema/pool-schema';
@@ -23,7 +27,8 @@ import type { AssignmentQueries } from '../../store/store';
 import type { ScheduleChanges } from '../schedule-changes';
 
 type Deps = Pick<Ports, 'clock'> & {
-  pools: Pick<Pools, 'loadAll'>;
+  pools: Pick<Pools, 'loadAll' | 'list'>;
+  tables: Pick<Tables, 'loadSpace' | 'loadRules'>;
   delegations: Pick<Delegations, 'loadAbsences'>;
   schedules: Schedules;
   changes: Pick<ScheduleChanges, 'apply' | 'handle' | 'loadCrew' | 'refresh'>;
@@ -40,6 +45,9 @@ export type LeaveDuties = {
   readonly work: readonly Assignment[];
   readonly shifts: readonly TimeSpan[];
 };
+
+/** A work item, and the pool whose lead hears of it if it stays with a person who is away. */
+type PooledWork = { readonly assignment: Assignment; readonly pool: string | undefined };
 
 type LeaveNotice = Extract<ScheduleNotice, { topic: 'going-away' }>;
 
@@ -62,6 +70,7 @@ const REASON = 'I’m not available.';
 export function createLeaveHandOver({
   clock,
   pools,
+  tables,
   delegations,
   schedules,
   changes,
@@ -69,8 +78,24 @@ export function createLeaveHandOver({
   commands,
   rights,
 }: Deps) {
-  const loadUnstartedWork = async (person: AccountId): Promise<readonly Assignment[]> =>
-    (await queries.loadHeldWork(person)).map(({ state }) => state).filter(canHandOver);
+  async function loadRulesOf(spaceId: string) {
+    const space = await tables.loadSpace(spaceId);
+    if (!space?.isOn) return undefined;
+    const [published, positions] = await Promise.all([tables.loadRules(space), pools.list()]);
+    const rules = applySwitches(published, { space: positionOf(space), pools: positions });
+    return { rules, version: space.tableVersion, since: space.since };
+  }
+
+  /** Work that arrived with an assignee gets its pool only after their absence is saved, so the rules say which. */
+  async function loadUnstartedWork(person: AccountId): Promise<readonly PooledWork[]> {
+    const unstarted = (await queries.loadHeldWork(person)).map(({ state }) => state).filter(canHandOver);
+    const loadRulesOnce = lazilyFor(loadRulesOf);
+    return inParallel(MAX_CONCURRENT, unstarted, async (assignment) => {
+      if (assignment.routing !== undefined) return { assignment, pool: assignment.routing.pool };
+      const table = await loadRulesOnce(assignment.item.space);
+      return { assignment, pool: table && adoptingPoolOf(assignment, table) };
+    });
+  }
 
   async function loadShifts(person: AccountId, pool: Pool, { from, until }: Absence): Promise<readonly TimeSpan[]> {
     const ahead = daysFrom(Math.max(from, clock.now()), LOOKAHEAD_DAYS);
@@ -91,9 +116,9 @@ export function createLeaveHandOver({
   async function loadDutiesInPool(
     person: AccountId,
     pool: Pool,
-    unstarted: readonly Assignment[],
+    unstarted: readonly PooledWork[],
   ): Promise<readonly LeaveDuties[]> {
-    const work = unstarted.filter(({ routing }) => routing?.pool === pool.id);
+    const work = workIn(pool.id, unstarted);
     if (work.length === 0 && !pool.members.some(({ id }) => id === person)) return [];
     const absences = await delegations.loadAbsences([person], pool.id);
     const leaves = longAbsencesIn(absences.get(person), clock.now());
@@ -171,7 +196,7 @@ export function createLeaveHandOver({
 
     /** Offers the person's unstarted work to the pool. They keep each work item until a colleague accepts it. */
     async handOver(person: AccountId, pool: string, cause: CommandId): Promise<HandOverCounts> {
-      const work = (await loadUnstartedWork(person)).filter(({ routing }) => routing?.pool === pool);
+      const work = workIn(pool, await loadUnstartedWork(person));
       const results = await inParallel(MAX_CONCURRENT, work.slice(0, MAX_HANDED_OVER), async (assignment) =>
         isTimeUp(clock) ? false : handOverOne(person, assignment, cause),
       );
@@ -190,6 +215,9 @@ export function createLeaveHandOver({
 }
 
 export type LeaveHandOver = ReturnType<typeof createLeaveHandOver>;
+
+const workIn = (pool: string, work: readonly PooledWork[]): readonly Assignment[] =>
+  work.filter((each) => each.pool === pool).map(({ assignment }) => assignment);
 
 /** Unstarted work can be handed over, unless Baton is already looking for someone else, or routing is turned off. */
 const canHandOver = (assignment: Assignment): boolean =>
