@@ -53,6 +53,8 @@ export const assignmentEvent = z.discriminatedUnion('type', [
     to: maybeAccount,
     why: z.optional(why),
     isBackup: flag,
+    /** The rule asks the person on call, whoever was chosen. Events before format 4 say that only through `why`. */
+    isOnCall: flag,
     occasions: z.optional(z.array(z.enum(OCCASIONS))),
     /** The details of the occasion `shift-end`. Missing if they were never recorded. */
     endedShift: z.optional(z.object({ who: account, at: instant })),
@@ -151,8 +153,8 @@ export const assignmentEvent = z.discriminatedUnion('type', [
   z.object({ type: z.literal('assignment.reminded'), who: account, to: account }),
   /** The holder is warned of an SLA. With `ruleName`, a lead is told of work that this rule keeps waiting. */
   z.object({ type: z.literal('assignment.warned'), to: account, ruleName: maybeText }),
-  /** An unanswered on-call question is repeated, or widened to one more person. */
-  z.object({ type: z.literal('assignment.paged'), to: account, isFirst: flag }),
+  /** An unanswered on-call question is repeated, or widened to one more person, who is from `pool`. */
+  z.object({ type: z.literal('assignment.paged'), to: account, isFirst: flag, pool: maybeText }),
   z.object({ type: z.literal('assignment.page-ended'), to: account }),
   /** A click failed its check. The audit entry leaves out `submission`. */
   z.object({

@@ -8,7 +8,7 @@ import type { Assignment } from '../schema/assignment-schema';
 
 type Release = NonNullable<Assignment['released']>;
 
-/** Each function converts from the format before its own. Format 2 needs none, because it only added members. */
+/** Each function converts from the format before its own. Formats 2 and 4 only added members. */
 const CONVERSIONS = [{ format: 3, convert: toFormat3 }] as const;
 
 export const upgradeAssignment = (assignment: Assignment, storedFormat: number): Assignment =>

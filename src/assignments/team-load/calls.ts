@@ -49,21 +49,22 @@ export function createTeamLoadCalls(deps: Deps) {
     return refused('This pool was archived, or you’re not in it. Its lead or a Jira admin can add you.');
   }
 
-  async function countProgress({ members }: Pool): Promise<LoadView['progress']> {
+  async function countOpenWork({ members }: Pool): Promise<Pick<LoadView, 'openCount' | 'progress'>> {
     const workers = await loadWorkers(
       store,
       members.map(({ id }) => id),
     );
     const ids = new Set([...workers.values()].flatMap(({ open }) => open.map(assignmentId)));
-    if (ids.size > MAX_OPEN_READ) return undefined;
+    if (ids.size > MAX_OPEN_READ) return { openCount: ids.size };
     const all = (await queries.loadListed([...ids])).map(({ state }) => state);
-    return Object.fromEntries(
+    const progressByMember = Object.fromEntries(
       [...workers].map(([id, { open }]) => {
         const held = all.filter(({ holder, item }) => holder?.id === id && open.includes(item.id));
         const count = (progress: WorkProgress): number => held.filter((each) => progressOf(each) === progress).length;
         return [id, { inProgress: count('in-progress'), blocked: count('blocked') }];
       }),
     );
+    return { openCount: ids.size, progress: progressByMember };
   }
 
   async function listWaiting(
@@ -100,13 +101,13 @@ export function createTeamLoadCalls(deps: Deps) {
       input: nowInput,
       run: ({ pool: id }, caller): Promise<Answer<LoadView>> =>
         ifVisible(caller, id, async (stored) => {
-          const [pool, progress, waiting, notYet] = await Promise.all([
+          const [pool, open, waiting, notYet] = await Promise.all([
             buildPoolView(deps, caller, stored),
-            countProgress(stored.pool),
+            countOpenWork(stored.pool),
             listWaiting(caller, stored.pool),
             fetchNotYet(deps, caller.accountId, id),
           ]);
-          return { pool, progress, ...waiting, notYet };
+          return { pool, ...open, ...waiting, notYet };
         }),
     }),
 

@@ -12,7 +12,7 @@ export type RoutingFigures = {
   toStart?: Timing;
   /** The time from an offer to its acceptance, measured in the person's working hours. */
   toAnswer?: Timing;
-  /** An offer's outcome is counted on the day the offer was made. */
+  /** Includes each person whom paging adds. An offer's outcome is counted on the day the offer was made. */
   offers: number;
   accepted: number;
   declined: number;
@@ -52,6 +52,8 @@ export type WaitingItem = {
 
 export type LoadView = {
   pool: PoolView;
+  /** The members' open work items. One that is being handed over is in two members' loads, but counts once here. */
+  openCount: number;
   /** Keyed by member. Omitted if the pool has too much open work to read it all. */
   progress?: Record<string, { inProgress: number; blocked: number }>;
   /** Only work items that the viewer may see, the oldest first. */

@@ -19,8 +19,8 @@ type Findings = { readonly samples: readonly Sample[]; readonly matches: readonl
 /** `until` is earlier than requested if there was more to read. */
 export type Batch = Findings & { readonly until: Instant; readonly isEmpty: boolean };
 
-/** How far back a work item's events are read, to learn its pool and its latest offer. */
-const EARLIER_EVENTS = 60;
+/** How far back a work item's events are read. That reaches its creation even after a day of paging. */
+const EARLIER_EVENTS = 400;
 /** Gives running invocations time to finish, and the indexes time to catch up. */
 const SETTLING_MS = 2 * 60_000;
 /** A record that can't be relayed delays the metrics by at most this long. */
@@ -61,7 +61,8 @@ const toRepair = ({ at, event: { pool } }: AuditEntry): readonly Sample[] =>
  * their findings, which the caller filters out.
  */
 async function loadFindings(store: Store, entries: readonly AuditEntry[]): Promise<Findings> {
-  const records = [...new Set(entries.map(({ record }) => record))].map((key) => {
+  const measured = entries.filter((entry) => !isRepeatedQuestion(entry));
+  const records = [...new Set(measured.map(({ record }) => record))].map((key) => {
     const newEntries = entries.filter(({ record }) => record === key);
     return { key, newEntries, earlierKeys: keysBefore(key, Math.min(...newEntries.map(({ sequence }) => sequence))) };
   });
@@ -82,6 +83,10 @@ async function loadFindings(store: Store, entries: readonly AuditEntry[]): Promi
     matches: items.flatMap(({ item, events }) => matchesOf(events, item)),
   };
 }
+
+/** Paging logs these by the dozen. They count as nothing, so they are no reason to read a work item's earlier events. */
+const isRepeatedQuestion = ({ event }: AuditEntry): boolean =>
+  event.type === 'assignment.escalated' || (event.type === 'assignment.paged' && event.isFirst !== true);
 
 /** Never stops between entries with the same timestamp, because the next batch starts at a timestamp. */
 async function readEntries(

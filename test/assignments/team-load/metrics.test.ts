@@ -13,6 +13,7 @@ import { createMemoryStore } from '../../support/memory-store';
 import { assignment, HOUR_MS, item, NOW } from '../core/given-assignment';
 
 const ANA = toAccountId('ana');
+const BERT = toAccountId('bert');
 const POOL = poolSchema.parse({ id: 'pool-1', name: 'Support', lead: 'lea', members: [] });
 const CHOICE = {
   type: 'assignment.resolved',
@@ -42,7 +43,12 @@ const EVENTS = {
   reminded: { type: 'assignment.reminded', who: ANA, to: ANA },
   offShift: { type: 'assignment.rejected', who: ANA, because: 'off-shift' },
   changed: { type: 'assignment.withdrawn', because: 'changed' },
-  handedOver: { type: 'assignment.reassigned', from: ANA, to: toAccountId('bert'), how: 'accepted' },
+  handedOver: { type: 'assignment.reassigned', from: ANA, to: BERT, how: 'accepted' },
+  timedOut: { type: 'assignment.rejected', who: ANA, because: 'timed-out' },
+  pagedAgain: { type: 'assignment.paged', to: ANA },
+  bertPaged: { type: 'assignment.paged', to: BERT, isFirst: true, pool: POOL.id },
+  bertAccepted: { type: 'assignment.accepted', by: BERT },
+  bertDeclined: { type: 'assignment.rejected', who: BERT, because: 'declined' },
 } satisfies Record<string, AssignmentEvent>;
 
 it.each<[readonly (keyof typeof EVENTS)[], string]>([
@@ -62,6 +68,11 @@ it.each<[readonly (keyof typeof EVENTS)[], string]>([
   [['asked', 'assigned', 'startedLate'], 'started-late'],
   [['asked', 'assigned', 'reminded', 'reminded', 'startedLate'], 'started-late'],
   [['asked', 'assigned', 'reminded', 'handedOver', 'startedInTime'], 'started-late handed-over started-in-time'],
+  [['asked', 'offered', 'timedOut', 'waiting', 'bertPaged', 'bertAccepted'], 'offered missed offered accepted'],
+  [['asked', 'offered', 'timedOut', 'waiting', 'pagedAgain', 'accepted'], 'offered missed offered accepted'],
+  [['asked', 'offered', 'timedOut', 'waiting', 'pagedAgain', 'declined'], 'offered missed'],
+  [['asked', 'waiting', 'bertPaged', 'offered', 'bertDeclined', 'accepted'], 'offered offered declined accepted'],
+  [['asked', 'offered', 'accepted', 'asked', 'waiting', 'accepted'], 'offered accepted'],
   [['created', 'shadow', 'overridden', 'started'], ''],
 ])('turns the events %j into the measures "%s"', (names, measures) => {
   const entries = names.map((name) => ({ at: NOW, event: EVENTS[name] }));
@@ -84,6 +95,19 @@ it('counts a hand-over for the pool that had the work item', () => {
 
   expect(samplesOf(entries, NOW).at(-1)).toMatchObject({ measure: 'handed-over', pool: POOL.id });
 });
+
+it.each([
+  ['missed their offer', [EVENTS.offered, EVENTS.timedOut], [EVENTS.accepted]],
+  ['was added by paging', [], [EVENTS.bertPaged, EVENTS.bertAccepted]],
+])(
+  'counts the yes of a person who %s for their pool, while the work waits in the fallback pool',
+  (_, before, after) => {
+    const events = [EVENTS.created, ...before, { ...EVENTS.waiting, pool: 'pool-2' }, ...after];
+    const entries = events.map((event) => ({ at: NOW, event }));
+
+    expect(new Set(samplesOf(entries, NOW).map(({ pool }) => pool))).toEqual(new Set([POOL.id]));
+  },
+);
 
 it('counts a work item once for each rule that applied, unless it has a security level', () => {
   const events = [

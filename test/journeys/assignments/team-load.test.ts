@@ -1,15 +1,16 @@
-import { afterEach, describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import type { LoadView, PeriodFigures } from '../../../src/assignments/team-load/contract';
+import { givenNight, HIGHEST, type Night, SATURDAY } from '../../assignments/router/given-night';
 import { APP_ID } from '../../support/atlassian-twins';
 import { account, berlin, nameOf, OFFICE_HOURS, openHelpDesk } from '../../support/help-desk';
 import { accepted } from '../../support/story';
 
 let desk: Awaited<ReturnType<typeof openHelpDesk>>;
 let pool: string;
-afterEach(() => desk.sandbox.close());
 
 async function open(draft: object = {}, rule: object = {}): Promise<void> {
   desk = await openHelpDesk();
+  onTestFinished(() => desk.sandbox.close());
   pool = await desk.pool({ hours: OFFICE_HOURS, ...draft });
   await desk.rules([{ pool, acceptMinutes: 30, ...rule }]);
 }
@@ -77,7 +78,68 @@ describe('the figures', () => {
   });
 });
 
+describe('the figures of incidents at night', () => {
+  /** Ana is on call, and Bert and Chloe follow her in the rotation. Their pool has office hours. */
+  async function givenOfficeHours(urgent: object = {}) {
+    const night = await givenNight({ urgent });
+    await night.pool({ name: 'Incidents', people: ROTATION, hours: OFFICE_HOURS }, night.incidents);
+    return night;
+  }
+  const ROTATION = ['ana', 'bert', 'chloe'].map((name) => ({ id: account(name) }));
+  const figuresOf = async (night: Night, id = night.incidents) =>
+    accepted(await night.call<PeriodFigures>('lea', 'load/figures', { pool: id, days: 7 }));
+
+  async function acceptIncident(night: Night, by: string, minutes: number): Promise<void> {
+    const id = await night.report(HIGHEST);
+    await night.story.settle(minutes);
+    accepted(await night.act(id, by, { type: 'accept' }));
+  }
+
+  it('count each acceptance after paging has widened, in clock time', async () => {
+    const night = await givenOfficeHours();
+    await acceptIncident(night, 'chloe', 90);
+    await acceptIncident(night, 'ana', 90);
+    const { total, people } = await figuresOf(night);
+
+    expect(total).toMatchObject({ offers: 7, accepted: 2, missed: 2, toAccept: { count: 2, medianSeconds: 90 * 60 } });
+    expect(people.map(({ id, accepted, toAnswer }) => [nameOf(id), accepted, toAnswer?.medianSeconds])).toEqual([
+      ['ana', 1, 90 * 60],
+      ['bert', 0, undefined],
+      ['chloe', 1, 70 * 60],
+    ]);
+  });
+
+  it('still measure from the creation after two hours of repeated questions', async () => {
+    const night = await givenOfficeHours({ acceptMinutes: 5 });
+    const id = await night.report(HIGHEST);
+    await night.until(berlin(SATURDAY, '06:00'));
+    accepted(await night.act(id, 'bert', { type: 'accept' }));
+
+    expect((await figuresOf(night)).total.toAccept).toMatchObject({ count: 1, medianSeconds: 4 * 3_600 });
+  });
+
+  it('count clock time for a colleague who was named', async () => {
+    const night = await givenOfficeHours();
+    const id = await night.report(HIGHEST);
+    accepted(await night.act(id, 'ana', { type: 'reassign', to: account('chloe') }));
+    await night.story.settle(7);
+    accepted(await night.act(id, 'chloe', { type: 'accept' }));
+
+    expect((await figuresOf(night)).total.toAccept?.medianSeconds).toBe(7 * 60);
+  });
+});
+
 describe('the current load', () => {
+  it('counts a work item once while its holder is handing it over', async () => {
+    await open();
+    const id = await acceptAfter(1);
+    await desk.type('ana', 'away until friday');
+    await desk.press('ana', 'hand-over-work');
+    const { openCount, pool: view } = await now();
+
+    expect([desk.asked(id), view.members.map(({ open }) => open), openCount]).toEqual(['bert', [1, 1, 0], 1]);
+  });
+
   it('lists only waiting work that Jira shows to the viewer', async () => {
     await open();
     const [secret, plain] = [await desk.report(), await desk.report()];

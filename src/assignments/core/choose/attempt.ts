@@ -43,6 +43,7 @@ export function emitResolved(
     to: chosen?.id,
     why: chosen?.why,
     isBackup,
+    isOnCall: rule.strategy === 'on-call' || undefined,
     occasions: occasionsOf(transition, attempt),
     endedShift: endedShiftIn(transition),
     table,

@@ -165,6 +165,7 @@ function widen(transition: AssignmentTransition, paging: Paging, run: PagingRun)
     type: 'assignment.paged',
     to,
     isFirst: true,
+    pool: routing.pool,
   });
 }
 

@@ -1,5 +1,6 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import type { AssignmentEvent } from '../../schema/event-schema';
+import { followOffers, NO_OFFERS, type OfferMeasure, type OfferStep } from './offers';
 
 /**
  * Replays the events of one work item, and turns them into samples for Team load. It measures three things: how long
@@ -13,17 +14,7 @@ const MILESTONES = ['routed', 'taken', 'started'] as const;
 type Milestone = (typeof MILESTONES)[number];
 
 export type Measure =
-  | Milestone
-  | 'offered'
-  | 'accepted'
-  | 'declined'
-  | 'missed'
-  | 'moved'
-  | 'started-in-time'
-  | 'started-late'
-  | 'handed-over'
-  | 'overridden'
-  | 'repaired';
+  Milestone | OfferMeasure | 'started-in-time' | 'started-late' | 'handed-over' | 'overridden' | 'repaired';
 
 /** One measurement for the metrics. */
 export type Sample = {
@@ -40,8 +31,10 @@ export type Sample = {
 
 export type TimedEvent = { readonly at: Instant; readonly event: AssignmentEvent };
 
+type ResolvedEvent = Extract<AssignmentEvent, { type: 'assignment.resolved' }>;
+
 /** The state carried over from a work item's earlier events, used to measure the next event. */
-type ItemState = Pick<Sample, 'offer' | 'isOnCall'> & {
+type ItemState = Pick<Sample, 'isOnCall'> & {
   readonly pool?: string;
   readonly milestonesLeft: readonly Milestone[];
 };
@@ -53,27 +46,37 @@ type Holding = { readonly pool?: string; readonly isLate?: true };
 export function samplesOf(entries: readonly TimedEvent[], createdAt: Instant): readonly Sample[] {
   let state: ItemState = { milestonesLeft: [] };
   let holding: Holding = {};
-  return entries.flatMap((entry): readonly Sample[] => {
-    const { at, event } = entry;
+  let offers = NO_OFFERS;
+  return entries.flatMap(({ at, event }): readonly Sample[] => {
     const reached = state.milestonesLeft.filter((milestone) => milestone === milestoneOf(event));
     const milestonesLeft = state.milestonesLeft.filter((milestone) => !reached.includes(milestone));
-    state = stateAfter({ ...state, milestonesLeft }, entry);
+    state = stateAfter({ ...state, milestonesLeft }, event);
+    const step = followOffers(offers, event, { ...state, at });
+    offers = step.offers;
+    // The search may have gone on to another pool since the person was asked.
+    if (step.counted?.measures.includes('accepted')) state = { ...state, pool: step.counted.offer.pool };
     const { pool, isOnCall } = state;
-
-    // A paged person's answer isn't the outcome of the open offer. It ends that offer only if they accept.
-    const offer = answersPage(event, state) ? undefined : state.offer;
-    const isOfferOver = event.type === 'assignment.accepted' || (offer !== undefined && endsOffer(event));
-    if (isOfferOver) state = { ...state, offer: undefined };
 
     const holderMeasure = holderMeasureOf(event, holding);
     const holderPool = holding.pool;
     holding = holdingAfter(event, holding, pool);
 
     if (pool === undefined) return [];
-    const milestones = reached.map((measure) => ({ measure, since: createdAt }));
-    const samples = [...milestones, ...countsOf(event, offer)].map((sample) => ({ ...sample, pool, at, isOnCall }));
-    if (holderMeasure === undefined) return samples;
-    return [...samples, { measure: holderMeasure, pool: holderPool ?? pool, at }];
+    return [
+      ...reached.map((measure) => ({ measure, pool, at, since: createdAt, isOnCall })),
+      ...offerSamplesOf(step, at),
+      ...(event.type === 'assignment.overridden' ? [{ measure: 'overridden', pool, at } as const] : []),
+      ...(holderMeasure === undefined ? [] : [{ measure: holderMeasure, pool: holderPool ?? pool, at }]),
+    ];
+  });
+}
+
+function offerSamplesOf({ counted }: OfferStep, at: Instant): readonly Sample[] {
+  if (counted === undefined) return [];
+  const { pool, isOnCall, ...offer } = counted.offer;
+  return counted.measures.map((measure) => {
+    const since = measure === 'accepted' ? offer.at : undefined;
+    return { measure, pool, at, offer, since, isOnCall };
   });
 }
 
@@ -96,17 +99,6 @@ function holdingAfter(event: AssignmentEvent, holding: Holding, pool: string | u
   return isTaken ? { pool: holding.pool ?? pool } : holding;
 }
 
-/** Whether the answer is from a paged person: someone on call who can still answer while a colleague has the offer. */
-const answersPage = (event: AssignmentEvent, { offer }: ItemState): boolean =>
-  (event.type === 'assignment.accepted' && event.by !== offer?.to) ||
-  (event.type === 'assignment.rejected' && event.who !== offer?.to);
-
-const endsOffer = ({ type }: AssignmentEvent): boolean =>
-  type === 'assignment.accepted' || type === 'assignment.rejected' || type === 'assignment.withdrawn';
-
-/** The causes that end an offer early, through no fault of its recipient. */
-const BLAMELESS_CAUSES: readonly string[] = ['changed', 'not-yet', 'off-shift', 'away'];
-
 function milestoneOf(event: AssignmentEvent): Milestone | undefined {
   if (event.type === 'assignment.accepted') return 'taken';
   if (event.type === 'assignment.started') return 'started';
@@ -114,25 +106,9 @@ function milestoneOf(event: AssignmentEvent): Milestone | undefined {
   return isChoice || event.type === 'assignment.reassigned' ? 'routed' : undefined;
 }
 
-/** Counts an assignee who was changed in Jira, a new offer (`assignment.resolved`), or the way an offer ended. */
-function countsOf(
-  event: AssignmentEvent,
-  offer: ItemState['offer'],
-): readonly Pick<Sample, 'measure' | 'offer' | 'since'>[] {
-  if (event.type === 'assignment.overridden') return [{ measure: 'overridden' }];
-  if (offer === undefined) return [];
-  if (event.type === 'assignment.resolved') return [{ measure: 'offered', offer }];
-  if (event.type === 'assignment.accepted') return [{ measure: 'accepted', offer, since: offer.at }];
-  if ('because' in event && endsOffer(event) && BLAMELESS_CAUSES.includes(event.because))
-    return [{ measure: 'moved', offer }];
-  if (event.type !== 'assignment.rejected') return [];
-  if (event.isUndelivered) return [{ measure: 'moved', offer }];
-  if (event.because === 'declined') return [{ measure: 'declined', offer }];
-  return event.because === 'timed-out' ? [{ measure: 'missed', offer }] : [];
-}
-
-function stateAfter(state: ItemState, { at, event }: TimedEvent): ItemState {
-  if (event.type === 'assignment.resolved') return afterChoice(state, event, at);
+function stateAfter(state: ItemState, event: AssignmentEvent): ItemState {
+  if (event.type === 'assignment.resolved') return afterChoice(state, event);
+  if (event.type === 'assignment.paged') return { ...state, isOnCall: true };
   if (event.type === 'assignment.reassigned' || event.type === 'assignment.overridden') return markHeld(state);
   if (event.type === 'assignment.closed' || event.type === 'assignment.released')
     return { ...state, milestonesLeft: [] };
@@ -143,14 +119,9 @@ function stateAfter(state: ItemState, { at, event }: TimedEvent): ItemState {
   return state.pool === undefined ? { milestonesLeft: [] } : state;
 }
 
-function afterChoice(
-  { milestonesLeft }: ItemState,
-  { outcome, pool, to, why }: Extract<AssignmentEvent, { type: 'assignment.resolved' }>,
-  at: Instant,
-): ItemState {
+function afterChoice({ milestonesLeft }: ItemState, { outcome, pool, why, isOnCall }: ResolvedEvent): ItemState {
   if (outcome === 'shadow') return { milestonesLeft: [] };
-  const state = { milestonesLeft, pool, isOnCall: why === 'on-call' };
-  if (outcome === 'offered') return { ...state, offer: to && { to, at } };
+  const state = { milestonesLeft, pool, isOnCall: isOnCall ?? why === 'on-call' };
   return outcome === 'assigned' ? markHeld(state) : state;
 }
 

@@ -9,16 +9,20 @@ import styles from './team-load.module.css';
 
 const texts = teamLoadTexts.open;
 
-export function OpenWork({ pool, progress, isJiraAdmin }: LoadView & { isJiraAdmin: boolean }): ReactElement {
+export function OpenWork({
+  pool,
+  openCount,
+  progress,
+  isJiraAdmin,
+}: LoadView & { isJiraAdmin: boolean }): ReactElement {
   const { rows, series } = openWorkOf(pool.members, progress);
   const people = usePeople(rows.map(({ id }) => id));
-  const total = rows.reduce((sum, { open }) => sum + open, 0);
   const busy = rows.filter(({ open, capacity }) => open > 0 && open >= capacity).map(({ id }) => people.nameOf(id));
   return (
     <section className={`card ${styles.card} ${styles.wide}`} aria-label={texts.title}>
       <header>
-        <h2>{texts.answer(total, busy)}</h2>
-        {total === 0 ? null : <Legend series={series} />}
+        <h2>{texts.answer(openCount, busy)}</h2>
+        {openCount === 0 ? null : <Legend series={series} />}
       </header>
       {rows.length === 0 ? <p className="secondary">{texts.noMembers}</p> : null}
       <Members pool={pool} progress={progress} isJiraAdmin={isJiraAdmin} />
