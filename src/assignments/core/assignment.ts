@@ -161,6 +161,12 @@ export const canSkipAccessCheck = ({ item, isRenamed, isAccessUnknown }: Assignm
 export const asksSince = (asks: readonly Ask[], sequence: number): readonly Ask[] =>
   asks.filter(({ round }) => round >= sequence);
 
+/** The people who declined their latest offer for the work item, in any search. */
+export const declinersOf = ({ asks }: Assignment): readonly AccountId[] => {
+  const latestOffers = new Map(asks.filter(({ kind }) => kind === 'offer').map((ask) => [ask.to, ask]));
+  return [...latestOffers.values()].flatMap(({ to, declinedAt }) => (declinedAt === undefined ? [] : [to]));
+};
+
 /** Whether this round's message is still waiting for an answer. */
 export const isAwaited = ({ search, escalation }: Assignment, { round }: Pick<Ask, 'round'>): boolean =>
   escalation?.round === round ||

@@ -4,6 +4,7 @@ import { dueAfterPause } from '../../base/shared/pause';
 import type { Assignment } from '../schema/assignment-schema';
 import type { ArchiveStop } from './archive';
 import { deferralOf, isFromPool, isOfferedOffDuty, isPaused, nomineeOf, offerOf, pagesIn } from './assignment';
+import type { AppliedRule } from './choose/attempt';
 import { syncLeads } from './choose/lead';
 import { hasPool, type ItemFacts, type Match, type NotYet, type RulesInForce, type Table } from './choose/match';
 import { rematch } from './choose/rematch';
@@ -54,7 +55,7 @@ export type RoutingContext = RoutingFacts &
 export type RoutingJob = {
   readonly transition: AssignmentTransition;
   readonly roster: Roster;
-  readonly match?: Match & { readonly table: number };
+  readonly match?: AppliedRule;
 };
 
 /** The roster of a job for which no one is chosen or paged. `decideJobs` recognizes it by identity. */
@@ -105,7 +106,8 @@ export function reconsider(before: AssignmentTransition, facts: RoutingFacts, ro
     return { transition, roster: repeatsOnCallOffers ? roster : NO_ROSTER };
   }
   const teams = isPassedOnUnderStoppedRule(transition.next, match, rules) ? inDaytime(roster) : roster.teams;
-  return { transition, roster: { ...roster, teams }, match: { ...match, table: rules.version } };
+  const isFirstPoolStopped = !canGetNewWork(rules.pools, match.rule.pool);
+  return { transition, roster: { ...roster, teams }, match: { ...match, table: rules.version, isFirstPoolStopped } };
 }
 
 /** Settles whether the work is urgent, and gives work without a rule one if it needs that. */

@@ -61,7 +61,7 @@ export function obstacleText(obstacle: RoutingObstacle, assignment: Assignment):
   const pool = poolNameOf(assignment);
   switch (obstacle) {
     case 'unavailable':
-      return phrase`Waiting since ${{ at: search?.since ?? item.createdAt }}: everyone in ${pool} is busy or not available.`;
+      return phrase`Waiting since ${{ at: search?.since ?? item.createdAt }}: everyone ${busyText(assignment)}.`;
     case 'not-accepted':
       return [`Nobody in ${pool} accepted.`];
     case 'lacks-skill':
@@ -73,6 +73,14 @@ export function obstacleText(obstacle: RoutingObstacle, assignment: Assignment):
     case 'no-members':
       return [`Nobody in ${pool} can take this work item.`];
   }
+}
+
+/** Follows "everyone". People who lack a skill, or were asked already, may well have room. */
+export function busyText(assignment: Assignment): string {
+  const { search, asked } = assignment;
+  const needsSkills = search?.phase.type === 'waiting' && search.phase.skills !== undefined;
+  const who = `${asked.length > 0 ? 'else ' : ''}in ${poolNameOf(assignment)}`;
+  return `${who}${needsSkills ? ` with ${skillsText(assignment)}` : ''} is busy or not available`;
 }
 
 export function newRoundText({ search }: Assignment): Phrase {

@@ -21,11 +21,14 @@ export type Explanation = {
   /** Omitted if no member could take the work item. */
   chosen?: string;
   summary: Phrase;
-  /** Sorted best first. `note` is a text such as "3 of 10 open" or "Not available". */
-  candidates: readonly { person: string; note: string; isEligible: boolean }[];
+  /**
+   * Sorted best first. `note` is a text such as "3 of 10 open" or "Not available". For work that waits, the notes are
+   * today's, and each has the name of its `pool`.
+   */
+  candidates: readonly { person: string; note: string; isEligible: boolean; pool?: string }[];
   /** A text such as "Rule 1, version 14. Rules 2 and 3 match too, but come later." */
   source: string;
-  /** Set if an admin would see more reasons, and the viewer's rights weren't checked. */
+  /** Set if `assignments/view` may have more: the reasons that an admin sees, or today's for work that waits. */
   isUnchecked?: boolean;
 };
 
@@ -90,7 +93,15 @@ export type LeadTaskView = Omit<OfferView, 'until'> & {
   isHidden?: boolean;
 };
 
+/** Work that the viewer's `pool` can get, but about which the lead of `otherPool` was asked. */
+export type SharedWorkView = { poolId: string; pool: string; otherPool: string; count: number };
+
 /** `more` counts the offers and tasks that are not listed. */
-export type OpenWorkView = { offers: readonly OfferView[]; leadTasks?: readonly LeadTaskView[]; more: number };
+export type OpenWorkView = {
+  offers: readonly OfferView[];
+  leadTasks?: readonly LeadTaskView[];
+  sharedWork?: readonly SharedWorkView[];
+  more: number;
+};
 
 export type AcceptedWork = Omit<OfferView, 'round' | 'until' | 'details'> & { at: number };

@@ -14,6 +14,7 @@ import type { RightsCheck } from '../../site/subjects/access/rights';
 import { idOf } from '../../site/subjects/reading/field-value';
 import type { Viewer } from '../../site/subjects/viewer';
 import { assignmentId, spaceKeyOf, subjectOf } from '../core/assignment';
+import type { PoolToday } from '../core/choose/today';
 import { isUsableIn } from '../core/choose/usable';
 import type { AssignmentActor, AssignmentCommand, AssignmentRefusal } from '../core/command';
 import { refusalOf } from '../core/decide';
@@ -31,12 +32,16 @@ import type { AcceptedWork, AssignmentView, CandidateView, OpenWorkView } from '
 import { loadLatestChoice } from './explanation';
 import { hiddenLeadTask, type LeadTaskDeps, loadLeadTasks } from './lead-tasks';
 import { fetchShadowRule, type ShadowRuleDeps } from './shadow-rule';
+import { loadSharedQuestions, type SharedQuestionDeps } from './shared-questions';
 import { canRetryWrite, toOffer, toView, untrackedAssignment } from './view';
+import { fetchPoolsToday, type WaitingReasonDeps } from './waiting-reasons';
 
 type Deps = ReaderZoneDeps &
   LeadTaskDeps &
   CandidateDeps &
   ShadowRuleDeps &
+  SharedQuestionDeps &
+  WaitingReasonDeps &
   Pick<Ports, 'store' | 'clock' | 'correlation' | 'queue' | 'isLicensed'> & {
     jira: Pick<
       Jira,
@@ -114,8 +119,12 @@ export function createPanelCalls(deps: Deps) {
     return space?.isOn ? untrackedAssignment(workItem, space, clock.now()) : undefined;
   }
 
-  const buildView = async ({ state, stored, actor }: VisibleAssignment): Promise<AssignmentView> =>
+  const buildView = async (
+    { state, stored, actor }: VisibleAssignment,
+    today?: readonly PoolToday[],
+  ): Promise<AssignmentView> =>
     toView(state, {
+      today,
       actor,
       at: clock.now(),
       resolved: stored && (await loadLatestChoice(audit, stored)),
@@ -200,7 +209,7 @@ export function createPanelCalls(deps: Deps) {
       access: 'user',
       async run(_input, viewer): Promise<Answer<AssignmentView | null>> {
         const found = await findVisible(viewer);
-        return answered(found === undefined ? null : await buildView(found));
+        return answered(found === undefined ? null : await buildView(found, await fetchPoolsToday(deps, found.state)));
       },
     }),
 
@@ -269,7 +278,11 @@ export function createPanelCalls(deps: Deps) {
     'assignments/offers': call({
       access: 'user',
       async run(_input, { accountId }): Promise<Answer<OpenWorkView>> {
-        const [offered, allTasks] = await Promise.all([queries.loadOffers(accountId), loadLeadTasks(deps, accountId)]);
+        const [offered, allTasks, sharedWork] = await Promise.all([
+          queries.loadOffers(accountId),
+          loadLeadTasks(deps, accountId),
+          loadSharedQuestions(deps, accountId),
+        ]);
         const allOffers = offered.flatMap((each) => toOffer(each, accountId)).sort((a, b) => a.until - b.until);
         const [offers, tasks] = [allOffers.slice(0, LISTED_OFFERS), allTasks.slice(0, LISTED_OFFERS)];
         const visible = await filterVisible([...offers, ...tasks]);
@@ -277,6 +290,7 @@ export function createPanelCalls(deps: Deps) {
         return answered({
           offers: offers.filter((offer) => visible.includes(offer)),
           leadTasks: leadTasks.length === 0 ? undefined : leadTasks,
+          sharedWork: sharedWork.length === 0 ? undefined : sharedWork,
           more: allOffers.length - offers.length + allTasks.length - tasks.length,
         });
       },

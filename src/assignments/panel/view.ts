@@ -19,6 +19,7 @@ import {
   subjectOf,
   waitsForOthers,
 } from '../core/assignment';
+import type { PoolToday } from '../core/choose/today';
 import type { AssignmentActor } from '../core/command';
 import { isInCharge, refusalOf } from '../core/decide';
 import { mirrorItem } from '../core/jira/report';
@@ -42,6 +43,7 @@ import type { RoutedSpace } from '../schema/table-schema';
 import type { StoredAssignment } from '../store/store';
 import type { AssignmentAction, AssignmentView, OfferView, Phrase } from './contract';
 import { type AssignmentResolvedEvent, toExplanation } from './explanation';
+import { explainWait } from './waiting-reasons';
 
 /**
  * Turns an assignment into what one viewer sees in the work item's panel: a headline, details, a problem, and buttons.
@@ -54,6 +56,8 @@ type ViewContext = {
   readonly at: Instant;
   readonly resolved: AssignmentResolvedEvent | undefined;
   readonly isLicensed: boolean;
+  /** The pools that the work waits for, as they are now. */
+  readonly today?: readonly PoolToday[];
 };
 type Summary = Pick<AssignmentView, 'headline' | 'details' | 'repeatsJira'>;
 
@@ -73,7 +77,6 @@ export function toView(state: Assignment, context: ViewContext): AssignmentView 
   const awaitsCreationEvent = isUntouched && at - item.createdAt < EVENT_DELAY_MS;
   const phaseRound = phase !== undefined && 'round' in phase ? phase.round : undefined;
   const isShadow = resolved?.outcome === 'shadow' && search === undefined && stateOf(state) === 'unassigned';
-  const reader = { id: actor.by, isInCharge: isInCharge(state, actor) };
   return {
     state: stateOf(state),
     holder: holder?.id,
@@ -90,8 +93,14 @@ export function toView(state: Assignment, context: ViewContext): AssignmentView 
       (awaitsCreationEvent || phase?.type === 'due' || write?.status === 'owed'),
     isSearching: search !== undefined,
     actions: actionsOf(state, actor),
-    explanation: resolved !== undefined && isCurrent(resolved, state) ? toExplanation(resolved, reader) : undefined,
+    explanation: explanationOf(state, context),
   };
+}
+
+function explanationOf(state: Assignment, { actor, resolved, today }: ViewContext): AssignmentView['explanation'] {
+  if (resolved === undefined || !isCurrent(resolved, state)) return undefined;
+  if (resolved.outcome === 'waiting') return explainWait(state, resolved, actor, today);
+  return toExplanation(resolved, { id: actor.by, isInCharge: isInCharge(state, actor) });
 }
 
 /** Whether the choice still applies. A choice that a person has overruled is not explained. */
@@ -305,7 +314,7 @@ export function uncheckedView(state: Assignment, by: AccountId, context: Omit<Vi
   const plain = toView(state, { ...context, actor: { by } });
   const asAdmin = toView(state, { ...context, actor: { by, isAdmin: true, mayAssign: true } });
   const differsIn = (part: keyof AssignmentView) => !isSameJson(plain[part], asAdmin[part]);
-  const explanation = plain.explanation && { ...plain.explanation, isUnchecked: differsIn('explanation') };
+  const explanation = plain.explanation && { isUnchecked: differsIn('explanation'), ...plain.explanation };
   return { ...plain, explanation, isUnchecked: differsIn('actions') };
 }
 

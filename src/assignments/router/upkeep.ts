@@ -11,6 +11,7 @@ import { assignmentId } from '../core/assignment';
 import type { LaneName } from '../core/codes';
 import { urgentStateOf } from '../core/urgent/state';
 import type { Pools } from '../definition/pools';
+import { addPartnerPools } from '../definition/shared-work';
 import type { Tables } from '../definition/tables';
 import { createProgress } from '../events/reconcile/progress';
 import { createSearch, findMovedOffers, findStalledSearches, type SpaceSearchDeps } from '../events/reconcile/search';
@@ -21,7 +22,7 @@ import { loadWorkers } from '../store/workers';
 import { createLongReviews, REVIEW_TRIES, triesAfter } from './long-reviews';
 import { queueRelays } from './relays';
 import type { Router } from './router';
-import { addPartnerPools, findPoolsAffectedByAbsence, findPoolsToWake, type LeadDeps } from './waking';
+import { findPoolsAffectedByAbsence, findPoolsToWake, type LeadDeps } from './waking';
 
 /**
  * Runs the queued tasks and the scheduled jobs of routing. Besides plain router runs, there are three kinds of work:

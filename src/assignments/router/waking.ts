@@ -4,6 +4,7 @@ import { inParallel } from '../../base/shared/parallel';
 import { absenceAt } from '../../site/people/core/absence';
 import type { Delegations } from '../../site/people/delegations';
 import type { Pools } from '../definition/pools';
+import { addPartnerPools } from '../definition/shared-work';
 import type { Tables } from '../definition/tables';
 import type { AssignmentQueries } from '../store/store';
 
@@ -55,21 +56,3 @@ export async function findPoolsAffectedByAbsence(
 /** Work that is waiting, or offered to a person who is off duty. Without a pool, it covers the whole site. */
 const listUnplaced = async ({ queries }: Deps, pool: string | undefined, most: number): Promise<readonly string[]> =>
   (await Promise.all([queries.listIds('waiting', { pool }, most), queries.listRestingIds({ pool }, most)])).flat();
-
-/**
- * Adds the pools that share a rule with one of these, as its first pool or its fallback pool. Work is listed under only
- * one of the two, but a member of the other may be able to take it.
- */
-export async function addPartnerPools({ pools, tables }: Deps, ids: readonly string[]): Promise<readonly string[]> {
-  const allPools = await pools.list();
-  const spacesOfThesePools = allPools.filter(({ id }) => ids.includes(id)).flatMap(({ spaces }) => spaces);
-  const spacesOfOtherPools = allPools.filter(({ id }) => !ids.includes(id)).flatMap(({ spaces }) => spaces);
-  const sharedSpaces = [...new Set(spacesOfThesePools)].filter((space) => spacesOfOtherPools.includes(space));
-  const rules = await inParallel(MAX_CONCURRENT, sharedSpaces, async (id) => {
-    const space = await tables.loadSpace(id);
-    return space?.isOn ? (await tables.loadVersion(id, space.tableVersion)).table.rules : [];
-  });
-  const pairs = rules.flat().map(({ pool, fallbackPool }) => [pool, fallbackPool].filter((id) => id !== undefined));
-  const partners = pairs.filter((pair) => pair.some((id) => ids.includes(id))).flat();
-  return [...new Set([...ids, ...partners])];
-}

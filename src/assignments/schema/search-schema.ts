@@ -54,7 +54,7 @@ const phase = z.discriminatedUnion('type', [
   z.object({
     type: z.literal('waiting'),
     obstacle,
-    /** The missing skills, if the obstacle is `lacks-skill`. */
+    /** For `lacks-skill`, the missing skills. For `unavailable`, the required ones, if only some members have them. */
     skills: z.optional(z.array(z.string())),
     retryAt: instant,
     /** When the lead is notified. */

@@ -17,6 +17,7 @@ import { unknownAccessOrOutageText, type View } from '../../site/subjects/core/v
 import { assignmentId, offerOf, subjectOf } from '../core/assignment';
 import { assignmentView, subjectIn } from '../core/view';
 import type { Pools } from '../definition/pools';
+import type { SharedWorkDeps } from '../definition/shared-work';
 import { assignmentCardOf, reassignmentLines } from '../notify/card';
 import { ASK_LABEL, askContent } from '../notify/messages/asks';
 import { type WorkContent, withWorkItem } from '../notify/messages/content';
@@ -31,11 +32,12 @@ import type { AssignmentQueries } from '../store/store';
 import { isForLead } from './bundles/bundles';
 import { loadOpenAsks } from './open-asks';
 
-type Deps = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
-  queries: Pick<AssignmentQueries, 'loadListed' | 'loadWaiting' | 'loadOffered'>;
-  notifications: Pick<NotificationStore, 'loadOpenRequests'>;
-  pools: Pick<Pools, 'loadAll'>;
-};
+type Deps = SharedWorkDeps &
+  Pick<Ports, 'store' | 'clock' | 'correlation'> & {
+    queries: Pick<AssignmentQueries, 'loadListed' | 'loadOffered'>;
+    notifications: Pick<NotificationStore, 'loadOpenRequests'>;
+    pools: Pick<Pools, 'loadAll'>;
+  };
 
 const MAX_CONCURRENT = 4;
 const SHOWN_POOLS = 10;
@@ -49,9 +51,9 @@ export async function loadInboxEntries(deps: Deps, account: AccountId): Promise<
   return { tasks, requests: [], overviews: ledPools.length === 0 ? [] : [() => buildOverview(deps, ledPools)] };
 }
 
-async function buildOverview({ queries }: Deps, pools: readonly Pool[]): Promise<Overview> {
+async function buildOverview(deps: Deps, pools: readonly Pool[]): Promise<Overview> {
   const lines = await inParallel(MAX_CONCURRENT, pools.slice(0, SHOWN_POOLS), async ({ id, name }) =>
-    toSentence([`${name} · `, ...(await describeWaitingWork(queries, id))], slackDate),
+    toSentence([`${name} · `, ...(await describeWaitingWork(deps, id))], slackDate),
   );
   const more = pools.length - lines.length;
   return { title: 'Your pools', lines: more > 0 ? [...lines, () => `… and ${more} more`] : lines };

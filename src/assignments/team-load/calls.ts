@@ -6,7 +6,10 @@ import { call } from '../../features/call';
 import { assignmentId, progressOf, subjectOf } from '../core/assignment';
 import type { WorkProgress } from '../core/codes';
 import type { StoredPool } from '../definition/pools';
+import { loadSharedWork } from '../definition/shared-work';
+import { busyText } from '../notify/words';
 import { toView } from '../panel/view';
+import type { Assignment } from '../schema/assignment-schema';
 import type { Pool } from '../schema/pool-schema';
 import { poolId } from '../schema/pool-schema';
 import type { SettingsCaller, SettingsDeps } from '../settings/deps';
@@ -24,7 +27,7 @@ type Deps = SettingsDeps & {
 };
 
 const MAX_DAYS = 90;
-/** The limit applies to waiting and offered work separately. Each work item costs a REST point. */
+/** The limit applies to waiting, offered, and shared work separately. Each work item costs a REST point. */
 const MAX_LISTED = 25;
 const MAX_OPEN_READ = 500;
 
@@ -71,9 +74,11 @@ export function createTeamLoadCalls(deps: Deps) {
     { accountId: by }: SettingsCaller,
     { id: pool }: Pool,
   ): Promise<Pick<LoadView, 'waiting' | 'isWaitingCut'>> {
-    const lists = await Promise.all(
-      (['waiting', 'offered'] as const).map((list) => queries.listIds(list, { pool }, MAX_LISTED + 1)),
-    );
+    const listShared = async (): Promise<readonly string[]> => (await loadSharedWork(deps, pool)).map(({ id }) => id);
+    const lists = await Promise.all([
+      ...(['waiting', 'offered'] as const).map((list) => queries.listIds(list, { pool }, MAX_LISTED + 1)),
+      listShared(),
+    ]);
     const found = await queries.loadListed([...new Set(lists.flatMap((ids) => ids.slice(0, MAX_LISTED)))]);
     const visible = await jira.fetchWorkItemsAsUser(
       found.map(({ state }) => state.item.id),
@@ -86,8 +91,8 @@ export function createTeamLoadCalls(deps: Deps) {
       if (state.search === undefined || !visible.some((each) => each.id === id)) return [];
       const { since, phase } = state.search;
       const offerEndsAt = phase.type === 'offered' ? phase.until : undefined;
-      const obstacle = phase.type === 'waiting' ? phase.obstacle : undefined;
-      return [{ id, key, title, url, ageMs: reading.at - since, view: toView(state, reading), offerEndsAt, obstacle }];
+      const view = toView(state, reading);
+      return [{ id, key, title, url, ageMs: reading.at - since, view, offerEndsAt, ...causeOfWait(state) }];
     });
     return {
       waiting: waiting.sort((a, b) => b.ageMs - a.ageMs),
@@ -125,4 +130,10 @@ export function createTeamLoadCalls(deps: Deps) {
       },
     }),
   };
+}
+
+function causeOfWait(assignment: Assignment): Pick<WaitingItem, 'obstacle' | 'busy'> {
+  const phase = assignment.search?.phase;
+  const obstacle = phase?.type === 'waiting' ? phase.obstacle : undefined;
+  return { obstacle, busy: obstacle === 'unavailable' ? `Everyone ${busyText(assignment)}` : undefined };
 }

@@ -48,6 +48,8 @@ export type WaitingItem = {
   offerEndsAt?: number;
   /** Why no one has an offer. */
   obstacle?: RoutingObstacle;
+  /** Says who is busy or not available, if that is the obstacle. */
+  busy?: string;
 };
 
 export type LoadView = {

@@ -10,7 +10,13 @@ import { type Team, type Workers, withoutPrivateAbsences } from './team';
 /** One attempt by `resolve.ts` to find an assignee in one pool, and the event that explains its outcome. */
 
 /** Everything that the choice for one work item depends on. `table` is the version of the rules. */
-export type ChoiceContext = Roster & Match & { readonly table: number; readonly workers: Workers };
+export type ChoiceContext = Roster & AppliedRule & { readonly workers: Workers };
+
+export type AppliedRule = Match & {
+  readonly table: number;
+  /** A switch keeps new work from the rule's own pool. Work that a person passed on keeps its rule despite that. */
+  readonly isFirstPoolStopped?: boolean;
+};
 
 /** `team` is the pool that is asked, and `formerPool` the one that had the work item before this attempt. */
 export type SearchAttempt = ChoiceContext & {

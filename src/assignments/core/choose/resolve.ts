@@ -1,6 +1,6 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import type { Assignment, HolderSearch, Routing } from '../../schema/assignment-schema';
-import { canMoveWithoutConsent, isStarted } from '../assignment';
+import { canMoveWithoutConsent, declinersOf, isStarted } from '../assignment';
 import type { RoutingObstacle } from '../codes';
 import { departureOf } from '../review';
 import {
@@ -31,6 +31,7 @@ import {
   shiftEndsIn,
 } from './attempt';
 import { type AssigneeRequest, asFallback, chooseIn, coveringTeamFor, type Selection } from './choose';
+import { firstPoolBehind } from './either-pool';
 import { haveSameLeads, leadsIn } from './lead';
 import type { Match } from './match';
 import type { RoutingChoice } from './route';
@@ -42,7 +43,8 @@ import { memberWith, type Team, type Turn } from './team';
  * assigns the work item, or lets it wait. Each outcome is explained in an `assignment.resolved` event.
  *
  * A rule's fallback pool is asked in two cases. If no one in the first pool accepted, the search moves there
- * (`search.pool`). If the first pool is only unavailable, the fallback pool "covers" for one choice at a time.
+ * (`search.pool`). If the first pool is only unavailable, the fallback pool "covers" for one choice at a time. The
+ * first pool covers in the same way for a fallback pool in which no one can take the work.
  */
 
 export type Resolution = AssignmentTransition & { readonly turn?: Turn };
@@ -89,7 +91,7 @@ function leaveAssignee(transition: AssignmentTransition, context: ChoiceContext)
   );
 }
 
-function teamFor(search: HolderSearch, { teams, rule }: ChoiceContext): Team | undefined {
+export function teamFor(search: HolderSearch, { teams, rule }: ChoiceContext): Team | undefined {
   const team = teams.get(search.pool ?? rule.pool) ?? teams.get(rule.pool);
   const isPersonsChoice = isPassedOn(search) && !search.isFallback;
   return team !== undefined && team.id === rule.fallbackPool && !isPersonsChoice ? asFallback(team, rule) : team;
@@ -253,7 +255,7 @@ function askChosen(
   return { ...(needsAcceptance ? offer : assign)(transition, attempt, choice, chosen), turn };
 }
 
-function assigneeRequestOf(transition: AssignmentTransition, attempt: SearchAttempt): AssigneeRequest {
+export function assigneeRequestOf(transition: AssignmentTransition, attempt: SearchAttempt): AssigneeRequest {
   const { next, at } = transition;
   const { team, workers, rule, demand, search } = attempt;
   const request = {
@@ -261,6 +263,7 @@ function assigneeRequestOf(transition: AssignmentTransition, attempt: SearchAtte
     skills: requiredSkillsOf(attempt),
     // A person whose shift has just ended may still be on duty for another reason, but can't take over from themselves.
     asked: [...next.asked, ...shiftEndsIn(transition).map(({ who }) => who)],
+    declined: declinersOf(next),
     hiddenFrom: next.search?.hiddenFrom,
     parentHolder: memberWith(team, workers, demand.parent) ?? attempt.parentHolder,
     formerHolder: search.formerHolder,
@@ -343,6 +346,10 @@ function fallBackOrWait(transition: AssignmentTransition, attempt: SearchAttempt
   const isDeadEnd =
     search.pool !== undefined && team.id !== rule.pool && (!search.isFallback || obstacle !== 'not-accepted');
   if (isDeadEnd && isUnanswered(transition.next)) return resolve(setSearch(transition, { pool: undefined }), attempt);
+  const first = firstPoolBehind(attempt);
+  const atHome = first && { ...attempt, team: first };
+  if (atHome !== undefined && canAskSomeoneNow(transition, atHome))
+    return askPool(storeRouting(transition, atHome), atHome);
   // The end of a shift isn't a refusal, so the fallback pool can only provide temporary cover.
   if (obstacle === 'not-accepted' && !endsShift(transition) && canFallBackTo(fallback, transition, attempt)) {
     return resolve(setSearch(transition, { pool: rule.fallbackPool, isFallback: true }), attempt);
@@ -386,6 +393,7 @@ function wait(
     rule,
     team,
     fallback,
+    firstPool: firstPoolBehind(attempt),
     asked: transition.next.asked,
     missed: search.missed,
     paging: search.paging,

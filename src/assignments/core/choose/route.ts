@@ -54,6 +54,8 @@ export type RoutingRequest = Pick<Demand, 'skills' | 'formerSkills' | 'excluded'
   /** Whether capacity limits also apply to people on call. */
   readonly keepsCapacity?: boolean;
   readonly asked?: readonly AccountId[];
+  /** People who declined the work item in an earlier search. */
+  readonly declined?: readonly AccountId[];
   readonly hiddenFrom?: readonly AccountId[];
   readonly parentHolder?: AccountId;
   /** The previous holder of a reopened work item. */
@@ -77,6 +79,15 @@ const PREFERRED_EXTRA = 2;
 
 /** Chooses a person. The same facts always produce the same choice, regardless of the order of the pool's members. */
 export function chooseCandidate(request: RoutingRequest, pool: readonly Candidate[], at: Instant): RoutingChoice {
+  const { asked = [], declined = [], formerHolder, strategy } = request;
+  // A person who declined is asked again only if no one else can be. On call, the schedule alone sets the order.
+  const askedLast = strategy === 'on-call' ? [] : declined.filter((id) => id !== formerHolder && !asked.includes(id));
+  if (askedLast.length === 0) return rankCandidates(request, pool, at);
+  const amongOthers = rankCandidates({ ...request, asked: [...asked, ...askedLast] }, pool, at);
+  return amongOthers.chosen === undefined ? rankCandidates(request, pool, at) : amongOthers;
+}
+
+function rankCandidates(request: RoutingRequest, pool: readonly Candidate[], at: Instant): RoutingChoice {
   const headStartOf = headStartsIn(pool, at);
   const judged = pool.map((candidate) => ({ candidate, exclusion: exclusionOf(candidate, request) }));
   const nextLapOf = nextLapsIn(pool, request);

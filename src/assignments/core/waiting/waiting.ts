@@ -42,6 +42,8 @@ type Wait = Pick<HolderSearch, 'missed' | 'newRounds' | 'paging'> & {
   readonly rule: RoutingRule;
   readonly team: Team;
   readonly fallback: Team | undefined;
+  /** Set if `team` is the fallback pool, and the work also waits for the rule's first pool. */
+  readonly firstPool?: Team;
   readonly asked: readonly AccountId[];
   readonly skills: readonly string[] | undefined;
   readonly formerSkills?: Demand['formerSkills'];
@@ -61,7 +63,7 @@ export function waitingPhase(wait: Wait): WaitingPhase {
   return {
     type: 'waiting',
     obstacle,
-    skills: obstacle === 'lacks-skill' ? missingSkills(wait) : undefined,
+    skills: skillsToName(wait),
     retryAt: retryTime(wait),
     escalateAt,
     newRoundAt: ongoingWait?.newRoundAt ?? newRoundTime(wait, Math.max(escalateAt, at)),
@@ -85,11 +87,18 @@ function newRoundTime(
  * The next shift or absence change that could help. Every other change wakes waiting work, so while nothing changes,
  * this time stays stable and the record isn't rewritten.
  */
-function retryTime({ rule, team, fallback = team, candidates }: Wait): Instant {
+function retryTime({ rule, team, fallback = team, firstPool = team, candidates }: Wait): Instant {
   const isFull = candidates.every(([, open, capacity]) => open >= capacity);
-  return isFull && rule.strategy !== 'on-call' && fallback === team
+  return isFull && rule.strategy !== 'on-call' && fallback === team && firstPool === team
     ? NEVER
-    : Math.min(team.changesAt, fallback.changesAt);
+    : Math.min(team.changesAt, fallback.changesAt, firstPool.changesAt);
+}
+
+/** The skills that keep the work from some or all of the members. */
+function skillsToName(wait: Wait): readonly string[] | undefined {
+  if (wait.obstacle === 'lacks-skill') return missingSkills(wait);
+  const isForSome = wait.candidates.some(([, , , exclusion]) => exclusion === 'lacks-skill');
+  return wait.obstacle === 'unavailable' && isForSome ? wait.skills : undefined;
 }
 
 /** The skills that no member has, or all required skills if no member has them all. */

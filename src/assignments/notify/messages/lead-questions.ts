@@ -5,7 +5,7 @@ import { isUnanswered } from '../../core/urgent/state';
 import type { Ask, Assignment } from '../../schema/assignment-schema';
 import { assignmentCardOf } from '../card';
 import { workCatalog } from '../catalog';
-import { choiceReasonTextsInRound, departureText, newRoundText, obstacleText, poolNameOf } from '../words';
+import { busyText, choiceReasonTextsInRound, departureText, newRoundText, obstacleText, poolNameOf } from '../words';
 import type { WorkContent } from './content';
 import { statusText } from './status';
 
@@ -74,9 +74,7 @@ function escalationText(assignment: Assignment): Phrase {
 
 /** A shorter version for lists, which have no room to show a time. */
 export const briefEscalationText = (assignment: Assignment): Phrase =>
-  assignment.escalation?.because === 'unavailable'
-    ? [`Everyone in ${poolNameOf(assignment)} is busy or not available.`]
-    : escalationText(assignment);
+  assignment.escalation?.because === 'unavailable' ? [`Everyone ${busyText(assignment)}.`] : escalationText(assignment);
 
 /** What a list tells a lead who can't open the work item. */
 export const NO_ACCESS_REMEDY = 'Ask a Jira admin to give you access, or to choose an assignee.';

@@ -1,6 +1,7 @@
 import type { Instant } from '../../../base/shared/brand';
 import { plural } from '../../../base/shared/format';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
+import { loadSharedWork, type SharedWorkDeps } from '../../definition/shared-work';
 import type { AssignmentQueries, StoredAssignment } from '../../store/store';
 import { workItems } from '../words';
 
@@ -12,16 +13,17 @@ export type UnroutedTally = { readonly count: number; readonly isCut: boolean };
 const NOT_COUNTED: UnroutedTally = { count: 0, isCut: true };
 
 /**
- * Tells a lead how much work is waiting in a pool. `stalledWork` is the result of `describeStalledWork`. The text says
+ * Tells a lead how much work is waiting for a pool. `stalledWork` is the result of `describeStalledWork`. The text says
  * "Nothing is waiting" only if the caller has counted the unrouted work, and found none.
  */
 export async function describeWaitingWork(
-  queries: Pick<AssignmentQueries, 'loadWaiting' | 'loadOffered'>,
+  deps: SharedWorkDeps & { queries: Pick<AssignmentQueries, 'loadOffered'> },
   pool: string,
   unrouted: UnroutedTally = NOT_COUNTED,
   stalledWork: Phrase = [],
 ): Promise<Phrase> {
-  const waiting = await queries.loadWaiting(pool, MAX_COUNTED);
+  const { queries } = deps;
+  const waiting = (await Promise.all([queries.loadWaiting(pool, MAX_COUNTED), loadSharedWork(deps, pool)])).flat();
   const mayHaveUnrouted = unrouted.count !== 0 || unrouted.isCut;
   if (waiting.length > 0 || stalledWork.length > 0 || mayHaveUnrouted) {
     return [...routedText(waiting), ...stalledWork, ...unroutedText(unrouted)];

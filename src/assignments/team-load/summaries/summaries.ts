@@ -12,6 +12,7 @@ import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/p
 import type { Directory } from '../../../site/people/directory';
 import { positionOf } from '../../core/switches';
 import type { Pools } from '../../definition/pools';
+import type { SharedWorkDeps } from '../../definition/shared-work';
 import { findStandIns, type StandInDeps } from '../../definition/stand-ins';
 import { workCatalog } from '../../notify/catalog';
 import { poolSummaryKey, summaryMorning } from '../../notify/keys';
@@ -29,6 +30,7 @@ import { SUMMARY_PREFIX, summaryId } from './id';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> &
   StandInDeps &
+  SharedWorkDeps &
   UnroutedDeps & {
     notify: Notify;
     directory: Pick<Directory, 'find'>;
@@ -108,7 +110,7 @@ export function createSummaries(deps: Deps): Summaries {
     const commonValues = {
       pool: pool.name,
       waiting: await describeWaitingWork(
-        queries,
+        deps,
         pool.id,
         await countUnroutedOnce(pool.id),
         await describeStalledOnce(pool.id),

@@ -1,5 +1,5 @@
 import CheckIcon from '@atlaskit/icon/core/check-circle';
-import { lazy, type ReactElement, Suspense, useState } from 'react';
+import { Fragment, lazy, type ReactElement, Suspense, useState } from 'react';
 import type { AssignmentView, Explanation, Names } from '../../../../src/app/contract';
 import { query } from '../api';
 import { momentText } from '../approval/steps';
@@ -33,15 +33,21 @@ export function AssignmentCard({ view, names, isNext }: Props): ReactElement {
   const checked = useCheckedRights(query('assignments/view'), view);
   const { mutation, buttons, menu } = useAssignmentControls(view, checked, showAssignment);
   const [isExplained, setExplained] = useState(false);
+  const [hasFailed, setFailed] = useState(false);
   const explanation = view.explanation && (checked.value?.explanation ?? view.explanation);
-  const people = usePeople(peopleNamedIn(view), names);
+  const people = usePeople(peopleNamedIn({ ...view, explanation }), names);
   // Dots separate the facts, so their periods go.
   const facts = details.map((each) => phraseText(each, people, momentText).replace(/\.$/, ''));
   const heading = { tone: toneOf(view), label: phraseText(headline, people), facts };
 
   function toggleExplanation(): void {
-    if (!isExplained && explanation?.isUnchecked) void checked.check();
     setExplained(!isExplained);
+    setFailed(false);
+    if (isExplained || !view.explanation?.isUnchecked) return;
+    // The reasons for a wait change without a change of the view.
+    if (view.isSearching && view.explanation.chosen === undefined)
+      void checked.reload().then((isOk) => setFailed(!isOk));
+    else void checked.check();
   }
 
   return (
@@ -76,6 +82,11 @@ export function AssignmentCard({ view, names, isNext }: Props): ReactElement {
       </div>
       <ActionOutcome mutation={mutation} />
       {explanation && isExplained && <ExplanationSection explanation={explanation} people={people} />}
+      {hasFailed && (
+        <p className="warning" role="alert">
+          {texts.reasonsFailed}
+        </p>
+      )}
     </Card>
   );
 }
@@ -124,18 +135,24 @@ function ExplanationSection({
       <p>
         <PhraseText phrase={summary} people={people} />
       </p>
-      {candidates.length > 0 && <p className="subtle">{texts.atThatTime}</p>}
-      <ul className={styles.candidates} aria-label={texts.candidates}>
-        {candidates.map(({ person, note }) => (
-          <li key={person}>
-            <PersonLine id={person} people={people} />
-            <span data-chosen={person === chosen}>
-              {person === chosen ? <CheckIcon label={texts.chosen} size="small" /> : null}
-              {note}
-            </span>
-          </li>
-        ))}
-      </ul>
+      {[...new Set(candidates.map(({ pool }) => pool))].map((pool) => (
+        <Fragment key={pool ?? ''}>
+          <p className="subtle">{pool === undefined ? texts.atThatTime : texts.now(pool)}</p>
+          <ul className={styles.candidates} aria-label={texts.candidates}>
+            {candidates
+              .filter((each) => each.pool === pool)
+              .map(({ person, note }) => (
+                <li key={person}>
+                  <PersonLine id={person} people={people} />
+                  <span data-chosen={person === chosen}>
+                    {person === chosen ? <CheckIcon label={texts.chosen} size="small" /> : null}
+                    {note}
+                  </span>
+                </li>
+              ))}
+          </ul>
+        </Fragment>
+      ))}
       <p className="subtle">{source}</p>
     </div>
   );

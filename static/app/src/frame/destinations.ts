@@ -17,6 +17,7 @@ export const to = {
     module: 'jira',
     route: below === undefined ? `pools/${id}` : `pools/${id}/${below}`,
   }),
+  teamLoad: (pool: string): PageDestination => ({ module: 'jira', route: `load/${pool}` }),
   person: (id: string): PageDestination => settings(person(id)),
   replace: (id: string): PageDestination => settings(`${person(id)}/replace`),
   history: (tab: 'timeline' | 'messages' | 'export', params: Params = {}): PageDestination =>

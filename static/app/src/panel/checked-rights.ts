@@ -8,6 +8,8 @@ export type CheckedRights<T> = {
   value: T | undefined;
   /** Resolves to false if the rights couldn't be checked. */
   check: () => Promise<boolean>;
+  /** Like `check`, but never uses an earlier answer. */
+  reload: () => Promise<boolean>;
 };
 
 /**
@@ -21,10 +23,13 @@ export function useCheckedRights<T>(
 ): CheckedRights<T> {
   const options = { ...read, queryKey: [...read.queryKey, shown], retry: false };
   const { data } = useQuery({ ...options, enabled: atOnce, staleTime: Number.POSITIVE_INFINITY });
-  async function check(): Promise<boolean> {
-    const staleTime = data?.ok ? 5 * MINUTE_MS : 0;
+  async function load(staleTime: number): Promise<boolean> {
     const [result] = await Promise.allSettled([queries.fetchQuery({ ...options, staleTime })]);
     return result.status === 'fulfilled' && result.value.ok;
   }
-  return { value: data?.ok ? data.value : undefined, check };
+  return {
+    value: data?.ok ? data.value : undefined,
+    check: () => load(data?.ok ? 5 * MINUTE_MS : 0),
+    reload: () => load(0),
+  };
 }

@@ -79,13 +79,13 @@ function NotYetWork({ count, isCut, oldestSince, items, people, assign }: NotYet
 
 type RowProps = { item: WaitingItem; people: PeopleNames; assign: () => void };
 
-function reasonToWait({ view, offerEndsAt, obstacle }: WaitingItem, people: PeopleNames): string {
+function reasonToWait({ view, offerEndsAt, busy }: WaitingItem, people: PeopleNames): string {
   const { headline, details, problem, offeredTo, suggested } = view;
   if (problem !== undefined) return phraseText(problem, people);
   if (view.warning !== undefined) return view.warning;
   if (offeredTo !== undefined && offerEndsAt !== undefined)
     return texts.offered(people.nameOf(offeredTo), (isToday(offerEndsAt) ? formatTime : formatInstant)(offerEndsAt));
-  if (obstacle === 'unavailable') return texts.unavailable;
+  if (busy !== undefined) return busy;
   return phraseText(suggested === undefined ? (details[0] ?? headline) : headline, people);
 }
 

@@ -27,6 +27,8 @@ export const assignmentTexts = {
   why: (name: string) => `Why ${name}?`,
   whyWaiting: 'Why is it waiting?',
   atThatTime: 'The pool at that time:',
+  now: (pool: string) => `${pool} now:`,
+  reasonsFailed: 'Couldn’t load today’s reasons. Close this explanation, and open it again.',
   candidates: 'Candidates',
   chosen: 'Chosen',
 };

@@ -44,7 +44,6 @@ export const teamLoadTexts = {
     showAll: (count: number) => `Show all ${formatNumber(count)}`,
     showFewer: 'Show fewer',
     offered: (name: string, until: string) => `Offered to ${name} until ${until}`,
-    unavailable: 'Everyone is busy or not available',
     assign: 'Assign',
     assignItem: (key: string) => `Assign ${key}`,
   },

@@ -1,5 +1,5 @@
 import { withAppliedRule } from '../../../../src/assignments/core/choose/match';
-import type { Team, Workers } from '../../../../src/assignments/core/choose/team';
+import { IDLE, type Team, type Workers, withWork } from '../../../../src/assignments/core/choose/team';
 import type { AssignmentCommand, AssignmentRefusal } from '../../../../src/assignments/core/command';
 import { execute } from '../../../../src/assignments/core/execute';
 import { confirmWrite } from '../../../../src/assignments/core/jira/observe';
@@ -26,7 +26,7 @@ import { longAbsencesIn } from '../../../../src/site/people/core/absence';
 import { brokenAssignmentRules } from '../../../legal/assignment-rules';
 import { BATON } from './jira-item';
 import { loadTeam, servicesOf } from './services';
-import { LEADS } from './setup';
+import { CAPACITY, LEADS } from './setup';
 import type { Site } from './site';
 
 /** A message as its reader gets it. `round` is what its buttons send back. */
@@ -90,7 +90,7 @@ export class Baton {
     return refusal;
   }
 
-  /** Publishing and switches have the router look at all open work. */
+  /** Publishing, switches, and changes of a pool have the router look at all open work. */
   async reviewSettings(): Promise<void> {
     this.services = { ...this.services, ...openRules(this.services) };
     if (this.stored?.state.closed === undefined) await this.pass();
@@ -102,8 +102,21 @@ export class Baton {
     const { search, holder } = this.stored.state;
     const phase = search?.phase;
     const listedFor = phase !== undefined && 'to' in phase ? phase.to : holder?.id;
-    const isUnplaced = phase?.type === 'waiting' || (phase?.type === 'offered' && phase.isResting);
-    if (listedFor === person || isUnplaced || LEADS.includes(person)) await this.pass();
+    if (listedFor === person || this.isUnplaced || LEADS.includes(person)) await this.pass();
+  }
+
+  /** Counts the person's other work. If they have room again, the router looks at work that waits for someone. */
+  async reviewLoad(person: AccountId): Promise<void> {
+    const isFull = this.site.full.has(person);
+    let worker = this.workers.get(person) ?? IDLE;
+    for (let n = 0; n < CAPACITY; n += 1) worker = withWork(worker, `other ${n}`, isFull);
+    this.workers = new Map([...this.workers, [person, worker]]);
+    if (!isFull && this.isUnplaced) await this.pass();
+  }
+
+  private get isUnplaced(): boolean {
+    const phase = this.stored?.state.search?.phase;
+    return phase?.type === 'waiting' || (phase?.type === 'offered' && phase.isResting === true);
   }
 
   /** Runs the router until nothing is due, and delivers the events of its own writes. */

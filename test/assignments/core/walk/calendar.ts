@@ -32,6 +32,9 @@ function workFrom(at: Instant): { start: Instant; end: Instant } {
 
 export const isOfficeOpen = (at: Instant): boolean => workFrom(at).start === at;
 
+/** When the office next opens or closes. */
+export const nextOfficeChangeAfter = (at: Instant): Instant => workFrom(at)[isOfficeOpen(at) ? 'end' : 'start'];
+
 function addWork(from: Instant, ms: number): Instant {
   const { start, end } = workFrom(from);
   return ms <= end - start ? start + ms : addWork(end, ms - (end - start));

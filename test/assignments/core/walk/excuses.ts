@@ -2,6 +2,7 @@ import type { Instant } from '../../../../src/base/shared/brand';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../../src/base/shared/durations';
 import type { Message } from './baton';
 import type { Deeds } from './deeds';
+import { ORDINARY_ACCEPT_MINUTES } from './setup';
 import type { Site } from './site';
 
 /** Every case in which the promises ask less than their words say. None may be a case that harms a user. */
@@ -17,6 +18,15 @@ export const LEAD_GRACE_MS = 15 * MINUTE_MS;
 
 /** The lead's last hourly question may be due just as the day ends. */
 export const DAY_GRACE_MS = 5 * MINUTE_MS;
+
+/** The fallback pool isn't disturbed if someone in the rule's own pool begins work within the time to accept. */
+export function isFirstPoolAboutToStart(site: Site): boolean {
+  const absent = site.membersOf('Support').filter((id) => !site.isAvailable(id, site.now));
+  const deadline = site.now + ORDINARY_ACCEPT_MINUTES * MINUTE_MS;
+  for (let at = site.nextChangeAfter(site.now); at <= deadline; at = site.nextChangeAfter(at))
+    if (absent.some((id) => site.isAvailable(id, at))) return true;
+  return false;
+}
 
 type Page = {
   readonly site: Site;

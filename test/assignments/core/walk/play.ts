@@ -2,13 +2,17 @@ import type { AssignmentCommand } from '../../../../src/assignments/core/command
 import type { WorkItemEvent } from '../../../../src/assignments/events/event';
 import { type AccountId, toAccountId } from '../../../../src/base/shared/brand';
 import { HOUR_MS, MINUTE_MS } from '../../../../src/base/shared/durations';
+import { NEVER } from '../../../../src/base/time/instant';
 import { Baton, type Message } from './baton';
 import { describeTime, MONDAY } from './calendar';
 import { Deeds } from './deeds';
 import type { Fields } from './jira-item';
+import { findNeedlessWait, findWrongPerson } from './pool-promises';
 import { findLostYes, findNeedlessPage, findSilence } from './promises';
+import { STAFF } from './setup';
 import { Site } from './site';
-import { type CommandStep, type EditStep, STARTS, type Step, type Story, type Who } from './steps';
+import { type CommandStep, type EditStep, type PoolStep, STARTS, type Step, type Story, type Who } from './steps';
+import { Turns } from './turns';
 
 /** Long enough for paging to run down, and for the next morning or hand-over to show whether it restarts. */
 const LAST_WAIT_MINUTES = 58 * 60;
@@ -40,6 +44,7 @@ const listOf = (values: object): string =>
 class Player {
   private readonly site: Site;
   private readonly deeds: Deeds;
+  private readonly turns: Turns;
   private readonly baton: Baton;
   private readonly unchecked: Message[] = [];
   private readonly lines: { at: number; text: string }[] = [];
@@ -47,6 +52,7 @@ class Player {
   constructor({ setup, start }: Story) {
     this.site = new Site(setup, MONDAY + STARTS[start] * MINUTE_MS);
     this.deeds = new Deeds(this.site);
+    this.turns = new Turns(this.site);
     this.baton = new Baton(this.site, (message) => this.unchecked.push(message));
   }
 
@@ -54,7 +60,8 @@ class Player {
     return this.lines.map(({ at, text }) => `${describeTime(at)}  ${text}`);
   }
 
-  async create({ priority, assignee: name }: Story): Promise<void> {
+  async create({ priority, assignee: name, before: preparations = [] }: Story): Promise<void> {
+    for (const step of preparations) if (step.type !== 'wait') await this.act(step);
     const before = this.site.item.fields;
     const fields: Fields = { priority, status: 'to do', assignee: name && toAccountId(name) };
     this.note(`${REPORTER} creates ${priority} work for ${name ?? 'no one'}`);
@@ -86,6 +93,11 @@ class Player {
         site.comeBack(person);
         return this.changeAbsence(person, `${person} is back`);
       }
+      case 'join':
+      case 'leave':
+      case 'fill-up':
+      case 'get-room':
+        return this.changePeople(step);
       case 'publish':
         site.publish(step.change);
         return this.changeSettings(`The rules are published with: ${listOf(step.change) || 'no change'}`);
@@ -101,7 +113,9 @@ class Player {
     const { site, baton, deeds } = this;
     const until = site.now + ms;
     while (site.now < until) {
-      site.now = Math.min(baton.dueAt, until);
+      // The router may sleep through a moment at which someone could take the work.
+      const changesAt = this.turns.isLeftToRule ? site.nextChangeAfter(site.now) : NEVER;
+      site.now = Math.min(baton.dueAt, changesAt, until);
       // What the router sends now doesn't make up for a silence until now.
       deeds.noteTime();
       fail(findSilence(site, deeds));
@@ -126,6 +140,7 @@ class Player {
     if (refusal !== undefined) return;
     deeds.lastDeedAt = site.now;
     deeds.noteCommand(command, before);
+    this.turns.noteCommand(command);
   }
 
   private async edit({ type, by: who, assignee, ...others }: EditStep): Promise<void> {
@@ -161,6 +176,23 @@ class Player {
     this.deeds.noteTime();
   }
 
+  private async changePeople({ type, who }: PoolStep): Promise<void> {
+    const { site, baton } = this;
+    const people = who === 'Incidents' || who === 'Support' ? STAFF[who] : [this.find(who)];
+    this.note(`${people.join(', ')}: ${type}`);
+    if (type === 'join' || type === 'leave') {
+      for (const person of people) site.setMember(person, type === 'join');
+      await baton.reviewSettings();
+    } else {
+      for (const person of people) {
+        site.full[type === 'fill-up' ? 'add' : 'delete'](person);
+        await baton.reviewLoad(person);
+      }
+    }
+    await baton.settle();
+    this.deeds.lastDeedAt = site.now;
+  }
+
   private async changeSettings(text: string): Promise<void> {
     this.note(text);
     await this.baton.reviewSettings();
@@ -170,13 +202,17 @@ class Player {
   }
 
   private check(): void {
-    const { site, deeds } = this;
+    const { site, deeds, turns } = this;
+    turns.noteSite();
     for (const message of this.unchecked.splice(0)) {
       this.note(`  ${message.to} gets a message: ${message.kind}`);
       fail(findNeedlessPage(site, deeds, message));
+      fail(findWrongPerson(site, turns, message));
       deeds.messages.push(message);
+      turns.noteMessage(message);
     }
     fail(findLostYes(site, deeds));
+    fail(findNeedlessWait(site, turns, deeds));
   }
 
   /** Ana stands in for a role that no one has. */

@@ -14,12 +14,14 @@ export const NAMES = ['Ana', 'Ben', 'Chloe', 'Dev', 'Eva', 'Lea', 'Max'] as cons
 export type Name = (typeof NAMES)[number];
 
 export const ROTATION = ['Ana', 'Ben', 'Chloe'].map(toAccountId);
-export const SUPPORT = ['Dev', 'Eva'].map(toAccountId);
+const SUPPORT = ['Dev', 'Eva'].map(toAccountId);
 export const STAND_IN = toAccountId('Sam');
 export const LEADS = [toAccountId('Lea'), toAccountId('Max'), STAND_IN];
 
 export const POOLS = ['Incidents', 'Support'] as const;
 export type PoolName = (typeof POOLS)[number];
+
+export const ORDINARY_ACCEPT_MINUTES = 30;
 
 /** What publishing can change. */
 export type RuleOptions = {
@@ -29,6 +31,8 @@ export type RuleOptions = {
   /** The first rule also matches Medium work. */
   readonly matchesAll?: boolean;
   readonly hasFallback?: boolean;
+  /** The last rule falls back to Incidents. */
+  readonly lastHasFallback?: boolean;
   readonly assignsWithoutAsking?: boolean;
   readonly lastAssignsWithoutAsking?: boolean;
   readonly takesBack?: boolean;
@@ -69,6 +73,14 @@ export const anySetup: fc.Arbitrary<Setup> = fc.record({
   poolsWithoutHours: mostly<readonly PoolName[]>(3, [], ['Incidents'], ['Support'], POOLS),
 });
 
+export const anyOrdinarySetup: fc.Arbitrary<Setup> = fc
+  .record({
+    lastHasFallback: mostly(5, true, false),
+    lastAssignsWithoutAsking: sometimes(8),
+    poolsWithoutHours: mostly<readonly PoolName[]>(3, [], ['Incidents'], ['Support'], ['Support'], POOLS),
+  })
+  .map((options) => ({ ...USUAL_SETUP, ...options }));
+
 export function rulesOf(options: RuleOptions): readonly RoutingRule[] {
   const { takesBack, handsOver, hasTimeToStart } = options;
   const shared = { takesBack, handsOver: handsOver || undefined, startMinutes: hasTimeToStart ? 60 : undefined };
@@ -90,13 +102,27 @@ export function rulesOf(options: RuleOptions): readonly RoutingRule[] {
       pool: 'Support',
       strategy: 'round-robin',
       mode: options.lastMode,
+      acceptMinutes: ORDINARY_ACCEPT_MINUTES,
       needsAcceptance: !options.lastAssignsWithoutAsking,
+      fallbackPool: options.lastHasFallback ? 'Incidents' : undefined,
     }),
   ];
 }
 
+/** The people who can join and leave each pool. At first, all of them are members. */
+export const STAFF: Record<PoolName, readonly AccountId[]> = { Incidents: ROTATION, Support: SUPPORT };
+
+export const CAPACITY = 2;
+
 const poolOf = (name: PoolName, lead: Name, members: readonly AccountId[]): Pool =>
-  pool.parse({ id: name, name, lead, hours: OFFICE_HOURS, members: members.map((id) => ({ id, joinedAt: 0 })) });
+  pool.parse({
+    id: name,
+    name,
+    lead,
+    capacity: CAPACITY,
+    hours: OFFICE_HOURS,
+    members: members.map((id) => ({ id, joinedAt: 0 })),
+  });
 
 const POOLS_WITH_HOURS = [poolOf('Incidents', 'Lea', ROTATION), poolOf('Support', 'Max', SUPPORT)];
 

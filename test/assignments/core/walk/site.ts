@@ -5,16 +5,18 @@ import type { Pool } from '../../../../src/assignments/schema/pool-schema';
 import type { RoutedSpace, RoutingRule } from '../../../../src/assignments/schema/table-schema';
 import { type AccountId, type Instant, toAccountId } from '../../../../src/base/shared/brand';
 import type { Absence } from '../../../../src/site/people/core/absence';
-import { isOfficeOpen, MONDAY, rotaOf } from './calendar';
+import { isOfficeOpen, MONDAY, nextOfficeChangeAfter, rotaOf } from './calendar';
 import { JiraItem } from './jira-item';
-import { type PoolName, poolsOf, ROTATION, type RuleOptions, rulesOf, type Setup } from './setup';
+import { type PoolName, poolsOf, ROTATION, type RuleOptions, rulesOf, type Setup, STAFF } from './setup';
 
-/** All that exists apart from Baton's assignment: the time, the work item in Jira, the settings, and the absences. */
+/** All that exists apart from Baton's assignment: the time, the work item in Jira, the settings, and the people. */
 export class Site {
   now: Instant;
   setup: Setup;
   readonly item: JiraItem;
-  readonly pools: readonly Pool[];
+  pools: readonly Pool[];
+  /** The people whose other work fills their capacity. */
+  readonly full = new Set<AccountId>();
   readonly rota: Rota;
   readonly absences = new Map<AccountId, readonly Absence[]>();
   readonly switches: Record<PoolName | 'the space', SwitchPosition> = {
@@ -63,6 +65,47 @@ export class Site {
     this.space = { ...this.space, isOn: own !== 'off', isShadow: own === 'shadow', since };
   }
 
+  setMember(person: AccountId, isMember: boolean): void {
+    if ((this.poolOf(person) !== undefined) === isMember) return;
+    this.pools = this.pools.map((pool) => {
+      if (!STAFF[pool.id as PoolName].includes(person)) return pool;
+      const others = pool.members.filter(({ id }) => id !== person);
+      return { ...pool, members: isMember ? [...others, { id: person, joinedAt: this.now }] : others };
+    });
+  }
+
+  poolOf(person: AccountId): Pool | undefined {
+    return this.pools.find(({ members }) => members.some(({ id }) => id === person));
+  }
+
+  membersOf(pool: string): readonly AccountId[] {
+    return this.pools.find(({ id }) => id === pool)?.members.map(({ id }) => id) ?? [];
+  }
+
+  /** Those whom the last rule falls back to. Without working hours, the people in Incidents are only on call. */
+  get fallbackMembers(): readonly AccountId[] {
+    const { lastHasFallback, poolsWithoutHours } = this.setup;
+    const isAsked = lastHasFallback && this.switches.Incidents === 'on' && !poolsWithoutHours.includes('Incidents');
+    return isAsked ? this.membersOf('Incidents') : [];
+  }
+
+  /** Whether only the last rule matches, and neither a switch nor its mode holds it back. */
+  get isRoutedByLastRule(): boolean {
+    const { setup, switches, item } = this;
+    const isOn = switches['the space'] === 'on' && switches.Support === 'on' && setup.lastMode === 'automatic';
+    return isOn && item.fields.priority === 'Medium' && !setup.matchesAll;
+  }
+
+  /** When the office next opens or closes, or an absence begins or ends. */
+  nextChangeAfter(at: Instant): Instant {
+    const times = [...this.absences.values()].flat().flatMap(({ from, until }) => [from, until]);
+    return Math.min(nextOfficeChangeAfter(at), ...times.filter((time) => time > at));
+  }
+
+  isAvailable(person: AccountId, at: Instant): boolean {
+    return this.isAtWork(person, at) && !this.wasAway(person, at);
+  }
+
   /** Ends the person's current absence, if they have one. */
   comeBack(person: AccountId): void {
     const ended = this.absences.get(person)?.map(({ from, until }) => ({ from, until: Math.min(until, this.now) }));
@@ -93,7 +136,7 @@ export class Site {
 
   /** A person who is in no pool counts as working in office hours. */
   isAtWork(person: AccountId, at: Instant): boolean {
-    const pool = this.pools.find(({ members }) => members.some(({ id }) => id === person));
+    const pool = this.poolOf(person);
     return (pool !== undefined && pool.hours === undefined) || isOfficeOpen(at);
   }
 }

@@ -2,7 +2,17 @@ import * as fc from 'fast-check';
 import { POSITIONS, type SwitchPosition } from '../../../../src/assignments/core/codes';
 import type { AssignmentCommand } from '../../../../src/assignments/core/command';
 import type { Fields } from './jira-item';
-import { anySetup, mostly, NAMES, type Name, POOLS, type PoolName, type RuleOptions, type Setup } from './setup';
+import {
+  anyOrdinarySetup,
+  anySetup,
+  mostly,
+  NAMES,
+  type Name,
+  POOLS,
+  type PoolName,
+  type RuleOptions,
+  type Setup,
+} from './setup';
 
 /** What can happen in a story. A role keeps most steps meaningful, whatever came before them. */
 
@@ -17,7 +27,11 @@ export type EditStep = {
   readonly assignee?: Who | 'themselves' | 'no one';
 } & Partial<Omit<Fields, 'assignee'>>;
 
+/** A pool stands for all of its people. */
+export type PoolStep = { readonly type: 'join' | 'leave' | 'fill-up' | 'get-room'; readonly who: Who | PoolName };
+
 export type Step =
+  | PoolStep
   | CommandStep
   | EditStep
   | { readonly type: 'go-away'; readonly who: Who; readonly hours: number; readonly inMinutes?: number }
@@ -43,6 +57,8 @@ export type Story = {
   readonly start: keyof typeof STARTS;
   readonly priority: Fields['priority'];
   readonly assignee?: Name;
+  /** What happens just before the work item is created. */
+  readonly before?: readonly Step[];
   readonly steps: readonly Step[];
 };
 
@@ -147,4 +163,41 @@ export const anyStory: fc.Arbitrary<Story> = fc.record({
   start: fc.constantFrom(...(Object.keys(STARTS) as Story['start'][])),
   priority: mostly(2, 'Highest', 'Medium'),
   assignee: mostly<Name | undefined>(12, undefined, 'Dev', 'Ana', 'Eva'),
+});
+
+const member = fc.constantFrom<Who>('Eva', 'Dev', 'Eva', 'Dev', 'Ana', 'Ben', 'the person asked last');
+const members = fc.oneof(member, fc.constantFrom<PoolName>('Incidents', 'Incidents', 'Support'));
+
+const anyLossOfRoom: fc.Arbitrary<Step> = fc.oneof(
+  withType('fill-up', { weight: 3, arbitrary: fc.record({ who: members }) }),
+  withType('leave', { weight: 2, arbitrary: fc.record({ who: members }) }),
+  withType('go-away', {
+    weight: 2,
+    arbitrary: fc.record({ who: member, hours: fc.constantFrom(3, 30), inMinutes: mostly(3, undefined, 20) }),
+  }),
+);
+
+const anyOrdinaryStep: fc.Arbitrary<Step> = fc.oneof(
+  withType('wait', { weight: 25, arbitrary: fc.record({ minutes: fc.constantFrom(6, 25, 45, 130, 420, 1500) }) }),
+  ...(Object.keys(COMMANDS) as CommandType[]).map((type) => withType(type, COMMANDS[type])),
+  withType('decline', { weight: 15, arbitrary: fc.record({ by: fc.constant('the person asked last') }) }),
+  withType('edit', { weight: 4, arbitrary: fc.record({ by: anyone, status: anyStatus }) }),
+  { weight: 20, arbitrary: anyLossOfRoom },
+  withType('get-room', { weight: 12, arbitrary: fc.record({ who: members }) }),
+  withType('join', { weight: 10, arbitrary: fc.record({ who: members }) }),
+  withType('come-back', { weight: 4, arbitrary: fc.record({ who: member }) }),
+  withType('publish', { weight: 2, arbitrary: fc.record({ change: fc.record({ lastHasFallback: fc.boolean() }) }) }),
+  withType('switch', {
+    weight: 2,
+    arbitrary: fc.record({ what: fc.constant('Incidents'), position: fc.constantFrom(...POSITIONS) }),
+  }),
+);
+
+/** Work that never becomes urgent, while people join and leave its pools, and their capacities fill. */
+export const anyOrdinaryStory: fc.Arbitrary<Story> = fc.record({
+  steps: fc.array(anyOrdinaryStep, { maxLength: 10, size: 'max' }),
+  before: fc.array(anyLossOfRoom, { maxLength: 4, size: 'max' }),
+  setup: anyOrdinarySetup,
+  start: fc.constantFrom(...(Object.keys(STARTS) as Story['start'][])),
+  priority: fc.constant('Medium'),
 });

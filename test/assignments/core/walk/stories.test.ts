@@ -10,7 +10,26 @@ type Variation = Partial<Omit<Story, 'setup'>> & { readonly setup?: Partial<Setu
 const wait = (minutes: number): Step => ({ type: 'wait', minutes });
 const anaAccepts: Step = { type: 'accept', by: 'Ana' };
 
+const ordinaryWork: Variation = { setup: { lastHasFallback: true }, start: 'Tuesday 11:00', priority: 'Medium' };
+
 const STORIES: Record<string, Variation> = {
+  'offers work that waits in a full fallback pool as soon as an absence in the first pool ends': {
+    ...ordinaryWork,
+    before: [
+      { type: 'fill-up', who: 'Incidents' },
+      { type: 'go-away', who: 'Eva', hours: 3 },
+    ],
+    steps: [{ type: 'decline', by: 'Dev' }],
+  },
+  'asks a member who was never asked before one who declined': {
+    ...ordinaryWork,
+    before: [{ type: 'leave', who: 'Eva' }],
+    steps: [
+      { type: 'decline', by: 'Dev' },
+      { type: 'join', who: 'Eva' },
+      { type: 'route-again', by: 'Max' },
+    ],
+  },
   'reaches the lead after two hours although a colleague has an offer': {
     setup: { acceptMinutes: 60, hasFallback: true },
     start: 'Tuesday 11:00',

@@ -18,6 +18,7 @@ import { Effects, effectsIn, OutcomeOrEffects } from './effects';
 import { LoadBars } from './load-bars';
 import { Members } from './members';
 import { POOL_READS } from './pool-reads';
+import { WaitingNote } from './waiting-note';
 
 type Props = { id: string; isJiraAdmin: boolean };
 
@@ -83,6 +84,7 @@ function EditablePool({ pool, draft, isJiraAdmin }: EditableProps & Pick<Props, 
       <Outcome change={refresh} what={texts.refreshFailed} />
       {effects.length === 0 ? null : <Effects title={texts.membersLeft} effects={effects} />}
       <Members pool={pool} isJiraAdmin={isJiraAdmin} />
+      <WaitingNote pool={id} />
       {isArchiving ? <ArchiveDialog pool={pool} close={() => setArchiving(false)} /> : null}
     </>
   );
