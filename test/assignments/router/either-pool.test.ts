@@ -62,6 +62,21 @@ describe('work that waits in a full fallback pool', () => {
     expect(desk.asked(id)).toBe('eva');
   });
 
+  it.each([
+    ['on', 'eva'],
+    ['off', undefined],
+  ])('comes back during a hand-over only if the first pool gets new work (%s)', async (position, asked) => {
+    const desk = await givenFullFallback();
+    const id = await desk.held();
+    await desk.act(id, 'ana', { type: 'reassign', reason: 'I’m busy' });
+    await desk.act(id, 'bert', DECLINE);
+    accepted(await desk.after(desk.story.admin('pools/switch', { id: desk.poolId, position })));
+
+    await desk.pool({ people: [{ id: ANA }, { id: BERT }, { id: EVA }] }, desk.poolId);
+
+    expect([desk.asked(id), desk.state(id).search?.cause]).toEqual([asked, 'hand-over']);
+  });
+
   it('stays there if a person sent it there', async () => {
     const { id, ...desk } = await givenWorkInFallback({ ...DECLINE, isToSeniors: true });
 
