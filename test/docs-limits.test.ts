@@ -8,7 +8,9 @@ import { MAX_PARTS } from '../src/approvals/definition/check/terms';
 import { MAX_FOUND } from '../src/approvals/process/step-members';
 import { MAX_TABLE_ROWS } from '../src/approvals/schema/definition-contract';
 import { startInput } from '../src/approvals/web-api/inputs';
+import { MAX_REASON_CHARS } from '../src/assignments/core/command';
 import { LIMITS as ON_CALL } from '../src/assignments/core/on-call/limits';
+import { MAX_REASONS } from '../src/assignments/core/reasons';
 import {
   MAX_BATCH,
   MAX_MEMBERS,
@@ -127,6 +129,7 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
   'People in a pool': [MAX_MEMBERS],
   'Time to accept': [constant('src/assignments/definition/check/drafts.ts', 'MAX_ACCEPT_MINUTES') / 60],
   'Existing work items routed at a time': [MAX_BATCH],
+  'Reasons shown for passing one work item on': [MAX_REASONS, MAX_REASON_CHARS],
   'Period in Team load': [constant('src/assignments/team-load/calls.ts', 'MAX_DAYS')],
   'On-call rotation': [ON_CALL.layers, ON_CALL.peoplePerLayer, ON_CALL.turn.week, ON_CALL.holidays],
   'Overrides and swapped shifts': [ON_CALL.overrides, ON_CALL.daysAhead],

@@ -41,7 +41,7 @@ const isOfApp = ({ ephemeralTo, botId }: SlackMessage) => ephemeralTo === undefi
 const isInChannel = ({ channel }: Pick<SlackMessage, 'channel'>) => CHANNELS.some(({ id }) => id === channel);
 
 export const ABOUT_WORK =
-  /^(Work offered|Urgent work|SLA at risk|Work still waiting|Work not approved|Asked again|(Work|Approval) not started|While you’re away|Work item moved|Work items? changed|(Offer|Suggestion) ended|No action needed|Routing stopped|Assigne[de] |Reassigned|Taken over|Swap |(Still|Not) assigned|[^:.]*\bon.call)/i;
+  /^(Work offered|Urgent |SLA at risk|Work still waiting|Work not approved|Asked again|(Work|Approval) not started|While you’re away|Work item moved|Work items? changed|(Offer|Suggestion) ended|No action needed|Routing stopped|Assigne[de] |Reassigned|Taken over|Swap |(Still|Not) assigned|[^:.]*\bon.call)/i;
 const isAboutWork = ({ history, text }: SlackMessage): boolean => ABOUT_WORK.test(history[0]?.text ?? text);
 
 /** The direct messages about approvals. */

@@ -13,7 +13,7 @@ type Reader = (typeof READERS)[number];
 const FAILED = ['Unmoved', 'Fourth', 'Half-done', 'Unnoted', 'Uncommented', 'Declined'].map((name) => `${name} order`);
 /** A list names no work item in its headline. */
 const ABOUT_UNANSWERED_OUTAGES =
-  /(Old|Spreading|Handed-on|New) outage$|^(Work offered|Asked again|Assignee needed): \d/;
+  /(Old|Spreading|Handed-on|New) outage$|^(Urgent · )?(Work offered|Asked again|Assignee needed): \d/;
 
 let site: UpgradedSite<string>;
 let atUpgrade: { messages: ReadonlySet<string>; mails: number; failed: ReturnType<typeof resultsOfFailed> };

@@ -17,6 +17,7 @@ import {
   waitsForOthers,
 } from './assignment';
 import { type AssignmentActor, type AssignmentCommand, type AssignmentRefusal, MAX_REASON_CHARS } from './command';
+import { addReason } from './reasons';
 import {
   type AssignmentCommandTime,
   type AssignmentTransition,
@@ -71,6 +72,7 @@ export function decide(
   const decided = apply(begin(assignment, now), command, reason);
   if (!decided.ok) return decided;
   const answered = markAnswered(decided.value, assignment, command.by);
+  if (command.type === 'reassign' || command.type === 'decline') return ok(addReason(answered, command.by, reason));
   return ok(TAKING.includes(command.type) ? noteYes(answered, command.by, givenAt) : answered);
 }
 

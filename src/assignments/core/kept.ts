@@ -34,7 +34,7 @@ export type KeptOfAssignment = {
 };
 
 type KeptOfHolder = {
-  _: 'id since how by why pool round isReopened isPassedOn lookAt absenceCheckAt isResumed';
+  _: 'id since how by from why pool round isReopened isPassedOn lookAt absenceCheckAt isResumed';
   brief: KeptOfBrief;
   yes: 'at wasPresent leavesAt';
   startClock: { _: 'type dueAt isOverdue minutesLeft'; notYet: 'recheckAt' };
@@ -49,12 +49,12 @@ type KeptOfSearch = {
   phase: {
     _:
       | 'type at table rule ruleName facts recheckAt pool reportAt until round to why extendedFor checkAt isByRota'
-      | 'isResting shiftEndsAt mayMove obstacle retryAt escalateAt skills newRoundAt';
+      | 'isResting shiftEndsAt mayMove obstacle onCall retryAt escalateAt skills newRoundAt';
     approvals: 'state name';
   };
   demand: { _: 'urgency skills excluded parent topics alsoMatched'; formerSkills: 'now was'; brief: KeptOfBrief };
   waited: 'ruleName until approvals';
-  paging: { _: 'since widenAt leadAt'; routing: KeptOfRouting; pages: 'to round why pool askedAt repeatAt' };
+  paging: { _: 'since widenAt widensTo leadAt'; routing: KeptOfRouting; pages: 'to round why pool askedAt repeatAt' };
   askedIn: 'pool isOnCall';
   release: KeptOfRelease;
   interrupted: 'who minutesLeft';

@@ -123,8 +123,17 @@ function patchAsks(
   return set(transition, { asks });
 }
 
-export const endSearch = (transition: AssignmentTransition): AssignmentTransition =>
-  set(transition, { search: undefined, escalation: undefined, released: undefined, withdrawn: undefined });
+/** The reasons for passing the work on outlast their search, until the work item changes hands or is routed again. */
+export function endSearch(transition: AssignmentTransition): AssignmentTransition {
+  const reasons = transition.next.search && transition.next.reasons;
+  return set(transition, {
+    search: undefined,
+    escalation: undefined,
+    released: undefined,
+    withdrawn: undefined,
+    reasons,
+  });
+}
 
 /** A reason always comes with its author. The author is unknown only if they were never recorded. */
 type AuthoredReason =
@@ -163,8 +172,12 @@ export function startSearch(
   const noted = noteRequest(transition, request);
   // An `unattended` search relieves an off-duty holder. Clearing `handled` lets it start again if this one fails.
   const replacesRelief = transition.next.search?.cause === 'unattended' && request.cause !== 'unattended';
-  const started = set(endSearch(KEEPING_HOLDER.includes(request.cause) ? rememberRule(noted) : noted), {
+  const ended = endSearch(KEEPING_HOLDER.includes(request.cause) ? rememberRule(noted) : noted);
+  // Urgent work that someone has assigned by hand goes on to ask for a yes, as part of the same question.
+  const asksForYes = request.cause === 'urgent' && request.change === undefined;
+  const started = set(ended, {
     asked: skipped,
+    reasons: (asksForYes ? transition : ended).next.reasons,
     urgent: transition.next.urgent ?? urgencyUntilRead(transition.next, request),
     attention: replacesRelief ? { ...transition.next.attention, handled: undefined } : transition.next.attention,
     search: {
@@ -298,9 +311,9 @@ export function assignHolder(
   // A holder who is chosen again has lost nothing.
   const yes = former?.id === holder.id ? former.yes : undefined;
   const ended = markAnswered(markAccepted(endSearch(transition), holder.round), transition.next, holder.id);
-  const assigned = setHolderWithPendingWrite(ended, { ...holder, since: transition.at, brief, yes });
   const { id: to, how, by } = holder;
   const from = former?.id === to ? undefined : former?.id;
+  const assigned = setHolderWithPendingWrite(ended, { ...holder, from, since: transition.at, brief, yes });
   if (from === undefined && by === undefined) return assigned;
   // An off-duty holder is told with an ask, not a notice: a whole shift's work can move, and asks can form a list.
   const isRelieved = from !== undefined && how === 'automatic' && transition.next.search?.cause === 'unattended';

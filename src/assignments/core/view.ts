@@ -9,11 +9,12 @@ import type { KeptOfAssignment } from './kept';
 const withoutContent = (assignment: Assignment, access: Access) => ({
   ...assignment,
   item: { ...assignment.item, title: hiddenTitle('work-item', access) },
+  reasons: undefined,
 });
 
 /**
- * An assignment as one reader may see it: its title is hidden unless they can open the work item. The key stays,
- * because links to Jira need it, so texts must name the work item through `subjectIn`.
+ * An assignment as one reader may see it: its title and reasons are hidden unless they can open the work item.
+ * The key stays, because links to Jira need it, so texts must name the work item through `subjectIn`.
  */
 export const assignmentView = defineView<Assignment, Undecided<ReturnType<typeof withoutContent>, KeptOfAssignment>>(
   withoutContent,

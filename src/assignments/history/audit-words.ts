@@ -48,7 +48,7 @@ const REJECTED: Record<EventOf<'rejected'>['because'], string> = {
   'not-assignable': 'couldn’t be assigned in Jira',
 };
 const ESCALATED: Record<EventOf<'escalated'>['because'], string> = {
-  unavailable: 'everyone was busy or not available',
+  unavailable: 'no member was available for it',
   'not-accepted': 'no member accepted',
   'lacks-skill': 'no member had the required skills',
   'cannot-see': 'no member could open the work item',

@@ -1,12 +1,17 @@
 import type { AccountId } from '../../base/shared/brand';
 import { joinPhrases, type Phrase, phrase } from '../../messaging/templates/phrase';
+import { wholeWords } from '../../messaging/templates/variables';
 import type { Person } from '../../site/people/core/model';
 import { offerOf } from '../core/assignment';
+import { reasonsOf, type WrittenReason } from '../core/reasons';
 import { isUnanswered } from '../core/urgent/state';
 import type { Assignment } from '../schema/assignment-schema';
 import { briefFacts, briefOf } from './brief';
 import { changeText } from './change-words';
-import { quoted, REOPENED } from './words';
+import { REOPENED } from './words';
+
+/** A person's words, with their lines. `label` names the author. */
+export type QuotedReason = { readonly label: Phrase; readonly text: string };
 
 /** One reader's facts about an assignment. Messages, App Home, the panel and My work each show what they have room for. */
 type AssignmentCard = {
@@ -14,7 +19,9 @@ type AssignmentCard = {
   readonly brief: readonly Phrase[];
   /** The people whom `brief` names in plain text. */
   readonly named: readonly Person[];
-  /** Who asked for a reassignment, and why. Like the next two, it is empty unless Baton is looking for an assignee. */
+  /** Why people passed the work on, oldest first. A channel gets none. */
+  readonly reasons: readonly QuotedReason[];
+  /** Who asked for a reassignment. Like the next two, it is empty unless Baton is looking for an assignee. */
   readonly handOver: Phrase;
   /** The change of the work item that led to it, and whether its holder is off duty. */
   readonly change: Phrase;
@@ -29,10 +36,22 @@ export function assignmentCardOf(assignment: Assignment, reader: AccountId | und
   return {
     brief,
     named,
+    reasons: quoteReasons(reasonsOf(assignment), reader),
     handOver: handOverText(assignment, reader),
     change: whatChangedText(assignment, reader),
     meanwhile: search && holder && !isAskedForYes(assignment) ? meanwhileText(holder.id, reader) : [],
   };
+}
+
+export function quoteReasons(
+  reasons: readonly WrittenReason[],
+  reader: AccountId | undefined,
+): readonly QuotedReason[] {
+  if (reader === undefined) return [];
+  return reasons.map(({ by, reason }) => ({
+    label: by === reader ? ['Your reason'] : phrase`Reason from ${{ person: by }}`,
+    text: wholeWords(reason),
+  }));
 }
 
 export const reassignmentLines = ({ change, handOver, meanwhile }: AssignmentCard): readonly Phrase[] =>
@@ -86,7 +105,6 @@ function handOverText(assignment: Assignment, reader: AccountId | undefined): Ph
   if (search?.by === undefined) return [];
   const isPlainRoutingRequest = search.cause !== 'hand-over' && search.reason === undefined && search.to === undefined;
   if (isPlainRoutingRequest) return [];
-  const end = search.reason === undefined ? '.' : `:${quoted(search.reason)}`;
-  if (offerOf(assignment)?.to === reader) return phrase`${{ person: search.by }} asks you to take over${end}`;
-  return phrase`${search.by === reader ? 'You' : { person: search.by }} asked for another assignee${end}`;
+  if (offerOf(assignment)?.to === reader) return phrase`${{ person: search.by }} asks you to take over.`;
+  return phrase`${search.by === reader ? 'You' : { person: search.by }} asked for another assignee.`;
 }

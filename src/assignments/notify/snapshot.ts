@@ -21,6 +21,7 @@ import {
   spaceKeyOf,
   subjectOf,
 } from '../core/assignment';
+import { reasonsOf } from '../core/reasons';
 import { assignmentView } from '../core/view';
 import type { Pools } from '../definition/pools';
 import type { Ask, Assignment } from '../schema/assignment-schema';
@@ -74,7 +75,8 @@ export function createSnapshots({
     const offer = offerOf(assignment);
     if (offer === undefined || routing === undefined) return DIRECT;
     const isBundled = asks.find(({ round }) => round === offer.round)?.bundle !== undefined;
-    if (isBundled) return DIRECT;
+    // The person has to read why others passed the work on, and a channel must not.
+    if (isBundled || reasonsOf(assignment).length > 0) return DIRECT;
     const channel = (await loadPool(routing.pool))?.channel;
     if (channel === undefined || !(await isChosenBySpace(routing.pool, assignment.item.space))) return DIRECT;
     return { mode: 'channel', workspace: channel.workspace, channel: { id: channel.id, name: channel.name } };

@@ -1,7 +1,7 @@
 import type { AccountId } from '../../base/shared/brand';
 import { list, plural } from '../../base/shared/format';
 import type { Noun } from '../../messaging/core/inbox';
-import { type Phrase, phrase } from '../../messaging/templates/phrase';
+import { joinPhrases, type Phrase, phrase } from '../../messaging/templates/phrase';
 import { ARCHIVE_NAMES } from '../../site/subjects/core/archives';
 import { unknownAccessText } from '../../site/subjects/core/view';
 import { refusalText as explainObstacle } from '../../site/subjects/core/writes/obstacle-words';
@@ -11,6 +11,7 @@ import { type AssignmentRefusal, MAX_REASON_CHARS } from '../core/command';
 import type { Assignment } from '../schema/assignment-schema';
 import { changeClause } from './change-words';
 import { deferralText, failedApprovalsText } from './deferral-words';
+import { whoIsNextText, whoWasAskedText } from './paging-words';
 
 type ReasonTexts = { readonly you: string; readonly they: string; readonly past: string };
 
@@ -55,15 +56,39 @@ export const choiceReasonTextsInRound = (
 
 export const poolNameOf = ({ routing }: Assignment): string => routing?.poolName ?? 'the pool';
 
-/** A sentence that explains why the work item is waiting. */
+/** Whether a member is on call, if the work item is waiting for one who is. */
+export const onCallOf = ({ search }: Assignment): 'nobody' | 'someone' | undefined =>
+  search?.phase.type === 'waiting' ? search.phase.onCall : undefined;
+
+export const isEveryoneBusy = (obstacle: string | undefined, assignment: Assignment): boolean =>
+  obstacle === 'unavailable' && onCallOf(assignment) === undefined;
+
+/** Whether the obstacle's text names those who were asked, instead of their pool. */
+export const namesWhoWasAsked = (obstacle: string | undefined, { routing }: Assignment): boolean =>
+  obstacle === 'not-accepted' && routing?.isOnCall === true;
+
+/** Explains why the work item is waiting, and whom Baton pages next. */
 export function obstacleText(obstacle: RoutingObstacle, assignment: Assignment): Phrase {
   const { search, item } = assignment;
+  const cause = isEveryoneBusy(obstacle, assignment)
+    ? phrase`Waiting since ${{ at: search?.since ?? item.createdAt }}: everyone ${busyText(assignment)}.`
+    : briefObstacleText(obstacle, assignment);
+  const next = whoIsNextText(assignment, namesWhoWasAsked(obstacle, assignment));
+  return next.length === 0 ? cause : joinPhrases([cause, next], ' ');
+}
+
+/** A shorter version for lists, which have no room to show a time. */
+export function briefObstacleText(obstacle: RoutingObstacle, assignment: Assignment): Phrase {
+  const { item } = assignment;
   const pool = poolNameOf(assignment);
+  const nobodyOnCall = onCallOf(assignment) === 'nobody' ? `Nobody is on call in ${pool}.` : undefined;
   switch (obstacle) {
     case 'unavailable':
-      return phrase`Waiting since ${{ at: search?.since ?? item.createdAt }}: everyone ${busyText(assignment)}.`;
+      if (isEveryoneBusy(obstacle, assignment)) return [`Everyone ${busyText(assignment)}.`];
+      return [nobodyOnCall ?? `Nobody who is on call in ${pool} can take this work item now.`];
     case 'not-accepted':
-      return [`Nobody in ${pool} accepted.`];
+      if (!namesWhoWasAsked(obstacle, assignment)) return [`Nobody in ${pool} accepted.`];
+      return phrase`${nobodyOnCall === undefined ? '' : `${nobodyOnCall} `}${whoWasAskedText(assignment)}`;
     case 'lacks-skill':
       return [`Nobody in ${pool} has ${skillsText(assignment)}.`];
     case 'cannot-see':

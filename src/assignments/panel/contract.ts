@@ -1,5 +1,6 @@
 import type { Phrase } from '../../messaging/templates/phrase';
 import type { State } from '../core/assignment';
+import type { QuotedReason } from '../notify/card';
 
 export type AssignmentAction =
   | { type: 'accept' }
@@ -14,7 +15,7 @@ export type AssignmentAction =
   | { type: 'leave-unassigned' }
   | { type: 'route-again' };
 
-export type { Phrase };
+export type { Phrase, QuotedReason };
 
 /** Explains the latest choice of assignee, without details that the viewer may not see. */
 export type Explanation = {
@@ -41,6 +42,8 @@ export type AssignmentView = {
   round?: number;
   headline: Phrase;
   details: readonly Phrase[];
+  /** Why people passed the work on, oldest first. */
+  reasons?: readonly QuotedReason[];
   /** The headline and the details say nothing that Jira's own fields don't. */
   repeatsJira?: boolean;
   /** Describes what went wrong and how to fix it. */
@@ -80,6 +83,7 @@ export type OfferView = {
   until: number;
   /** The work item's priority and SLA, and a reassignment that is waiting. */
   details: readonly Phrase[];
+  reasons?: readonly QuotedReason[];
 };
 
 /** Work for which the viewer, as a lead, has to choose or confirm an assignee. `details` ends with the cause. */
@@ -104,4 +108,4 @@ export type OpenWorkView = {
   more: number;
 };
 
-export type AcceptedWork = Omit<OfferView, 'round' | 'until' | 'details'> & { at: number };
+export type AcceptedWork = Omit<OfferView, 'round' | 'until' | 'details' | 'reasons'> & { at: number };

@@ -99,7 +99,7 @@ function noteOn(
   return `${id === to && !isBackup ? 'On call' : 'Backup'}, ${load}`;
 }
 
-function sourceOf({ rule, table, alsoMatched = [] }: AssignmentResolvedEvent): string {
+export function sourceOf({ rule, table, alsoMatched = [] }: AssignmentResolvedEvent): string {
   const source = `Rule ${rule + 1}, version ${table}.`;
   const later = list(alsoMatched.map((index) => String(index + 1)));
   if (alsoMatched.length === 0) return source;

@@ -30,7 +30,7 @@ const rankOf = ({ state }: AwaitedAsk): number => queueRankOf(state.item, state.
 
 function toLeadTask({ state, ask }: AwaitedAsk): LeadTaskView {
   const { id: workItemId, key, title, url } = subjectOf(state);
-  const { brief, change } = assignmentCardOf(state, ask.to);
+  const { brief, change, reasons } = assignmentCardOf(state, ask.to);
   return {
     workItemId,
     key,
@@ -43,6 +43,7 @@ function toLeadTask({ state, ask }: AwaitedAsk): LeadTaskView {
     needsReason: isStarted(state),
     canLeaveUnassigned: isEmptied(state) || undefined,
     details: [...brief, change, briefEscalationText(state)].filter((line) => line.length > 0),
+    reasons,
   };
 }
 

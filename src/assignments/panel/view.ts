@@ -38,11 +38,12 @@ import {
   poolNameOf,
   releaseText,
 } from '../notify/words';
-import type { Assignment, Holder, HolderSearch, Withdrawal } from '../schema/assignment-schema';
+import type { Assignment, HolderSearch, Withdrawal } from '../schema/assignment-schema';
 import type { RoutedSpace } from '../schema/table-schema';
 import type { StoredAssignment } from '../store/store';
 import type { AssignmentAction, AssignmentView, OfferView, Phrase } from './contract';
 import { type AssignmentResolvedEvent, toExplanation } from './explanation';
+import { explainHolder, originLines } from './origin';
 import { explainWait } from './waiting-reasons';
 
 /**
@@ -77,6 +78,7 @@ export function toView(state: Assignment, context: ViewContext): AssignmentView 
   const awaitsCreationEvent = isUntouched && at - item.createdAt < EVENT_DELAY_MS;
   const phaseRound = phase !== undefined && 'round' in phase ? phase.round : undefined;
   const isShadow = resolved?.outcome === 'shadow' && search === undefined && stateOf(state) === 'unassigned';
+  const { reasons } = assignmentCardOf(state, actor.by);
   return {
     state: stateOf(state),
     holder: holder?.id,
@@ -84,6 +86,7 @@ export function toView(state: Assignment, context: ViewContext): AssignmentView 
     suggested: phase?.type === 'suggested' ? phase.to : undefined,
     round: pageFor(state, actor.by)?.round ?? phaseRound,
     ...(isShadow ? SHADOW : summaryOf(state, context)),
+    reasons: reasons.length === 0 ? undefined : reasons,
     problem: problemOf(state),
     warning: awaitedApprovalsText(deferralOf(state)),
     canRetry: canRetryWrite(state),
@@ -98,16 +101,22 @@ export function toView(state: Assignment, context: ViewContext): AssignmentView 
 }
 
 function explanationOf(state: Assignment, { actor, resolved, today }: ViewContext): AssignmentView['explanation'] {
-  if (resolved === undefined || !isCurrent(resolved, state)) return undefined;
+  const { holder, search, closed } = state;
+  if (resolved === undefined) return undefined;
+  if (!isCurrent(resolved, state))
+    return holder !== undefined && (search ?? closed) === undefined
+      ? explainHolder(state, holder, resolved)
+      : undefined;
   if (resolved.outcome === 'waiting') return explainWait(state, resolved, actor, today);
   return toExplanation(resolved, { id: actor.by, isInCharge: isInCharge(state, actor) });
 }
 
-/** Whether the choice still applies. A choice that a person has overruled is not explained. */
-function isCurrent({ outcome, to }: AssignmentResolvedEvent, state: Assignment): boolean {
+/** Whether the choice still applies. It doesn't if a person has overruled it, even in favor of the same assignee. */
+function isCurrent({ outcome, to, why }: AssignmentResolvedEvent, state: Assignment): boolean {
   if (outcome === 'shadow') return true;
   if (outcome === 'waiting') return state.search?.phase.type === 'waiting';
-  return to === (nomineeOf(state) ?? state.holder?.id);
+  const nominee = nomineeOf(state);
+  return nominee === undefined ? to === state.holder?.id && why === state.holder?.why : to === nominee;
 }
 
 function summaryOf(state: Assignment, { actor, isLicensed }: ViewContext): Summary {
@@ -130,7 +139,11 @@ function summaryOf(state: Assignment, { actor, isLicensed }: ViewContext): Summa
     const headline =
       holder.id === actor.by ? ['You’re the assignee'] : phrase`${{ person: holder.id }} is the assignee`;
     const news = [...misplacementText(state), ...progressNotes(state), ...notes];
-    return { headline, details: [originOf(holder), ...news], repeatsJira: holder.how === 'jira' && news.length === 0 };
+    return {
+      headline,
+      details: [...originLines(holder), ...news],
+      repeatsJira: holder.how === 'jira' && news.length === 0,
+    };
   }
   const details = notes.length > 0 ? notes : releaseLines(state);
   return { headline: ['No assignee'], details, repeatsJira: details.length === 0 };
@@ -231,24 +244,6 @@ function offerSummary(offer: Offer, reader: AssignmentActor['by'], pool: string 
   };
 }
 
-function originOf({ id, how, by, since }: Holder): Phrase {
-  const at = { at: since };
-  switch (how) {
-    case 'accepted':
-      return phrase`Accepted ${at}.`;
-    case 'automatic':
-    case 'taken-back':
-      return phrase`Assigned by Baton ${at}.`;
-    case 'chosen':
-      return phrase`Assigned by ${{ person: by ?? id }} ${at}.`;
-    case 'taken-over':
-      return phrase`Took over ${at}.`;
-    case 'jira':
-      if (by === undefined) return ['Assigned in Jira.'];
-      return by === id ? phrase`Took over in Jira ${at}.` : phrase`Assigned in Jira by ${{ person: by }} ${at}.`;
-  }
-}
-
 function withdrawalTextOf({ withdrawn, holder }: Assignment, isLicensed: boolean): string | undefined {
   if (withdrawn === 'not-licensed' && !isLicensed) return LICENSE_ENDED;
   // Work that has an assignee lost nothing in a lapse that is over.
@@ -334,5 +329,17 @@ export function toOffer({ state }: StoredAssignment, reader: AccountId): readonl
   if (offer === undefined) return [];
   const card = assignmentCardOf(state, offer.to);
   const details = [...card.brief, ...reassignmentLines(card)];
-  return [{ workItemId, key, title, url, pool: poolNameOf(state), round: offer.round, until: offer.until, details }];
+  return [
+    {
+      workItemId,
+      key,
+      title,
+      url,
+      pool: poolNameOf(state),
+      round: offer.round,
+      until: offer.until,
+      details,
+      reasons: card.reasons,
+    },
+  ];
 }

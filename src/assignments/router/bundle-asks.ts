@@ -1,5 +1,6 @@
 import { inChunks, inParallel } from '../../base/shared/parallel';
 import { asksSince, isOnlyListed } from '../core/assignment';
+import { reasonsOf } from '../core/reasons';
 import { set } from '../core/transition';
 import type { Ask } from '../schema/assignment-schema';
 import { MAX_BUNDLE_MEMBERS, SINGLE_ASKS } from '../slack/bundles/bundles';
@@ -24,7 +25,7 @@ type NewAsk = {
   readonly isChange: boolean;
   /** An unanswered on-call question is being repeated. */
   readonly isPaging: boolean;
-  /** A person has written why they pass the work on. */
+  /** People have written why they pass the work on, and the recipient has yet to read it. */
   readonly hasReason: boolean;
 };
 
@@ -56,9 +57,12 @@ function newAsksOf({ stored, transition }: StoredStep): readonly NewAsk[] {
     isOnCall: routing?.isOnCall,
     isChange: search?.change !== undefined,
     isPaging: search?.paging !== undefined,
-    hasReason: search?.reason !== undefined,
+    hasReason: reasonsOf(transition.next).length > 0 && ask.kind !== 'relieved' && !isRepeat(ask, asks),
   }));
 }
+
+const isRepeat = (ask: Ask, asks: readonly Ask[]): boolean =>
+  asks.findLast(({ kind, to, round }) => kind === ask.kind && to === ask.to && round < ask.round)?.isRepeated === true;
 
 /** Groups the asks that could share a message. On-call work stays apart, so that it isn't lost among routine work. */
 function groupAsks(newAsks: readonly NewAsk[]): readonly (readonly NewAsk[])[] {

@@ -68,6 +68,8 @@ const holder = z.object({
   since: instant,
   how,
   by: maybeAccount,
+  /** The former holder, if the work went straight from them to this one. */
+  from: maybeAccount,
   why: z.optional(why),
   /** The pool from which Baton chose the holder. */
   pool: maybeText,
@@ -241,8 +243,8 @@ const matching = {
 };
 
 /**
- * The search for a holder, or why it ended without one. `endSearch` clears all but `asked`, which the next search
- * replaces. A `search` excludes `released` and `withdrawn`. An `escalation` needs no search, because it can be about an
+ * The search for a holder, or why it ended without one. `endSearch` clears all but `asked` and `reasons`, which the
+ * next search replaces. A `search` excludes `released` and `withdrawn`. An `escalation` needs no search, because it can be about an
  * absent or removed holder.
  */
 const searching = {
@@ -253,6 +255,8 @@ const searching = {
   withdrawn: z.optional(withdrawal),
   /** The people whom the search skips, such as those who declined or missed their offer. */
   asked: z.array(account),
+  /** What people wrote when they passed the work on, oldest first. Only `core/reasons.ts` adds to it. */
+  reasons: z.optional(z.array(z.object({ by: account, reason: z.string() }))),
 };
 
 /**

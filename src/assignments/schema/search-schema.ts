@@ -56,6 +56,8 @@ const phase = z.discriminatedUnion('type', [
     obstacle,
     /** For `lacks-skill`, the missing skills. For `unavailable`, the required ones, if only some members have them. */
     skills: z.optional(z.array(z.string())),
+    /** Whether a member is on call. Set only if the search asks no one else in this pool. */
+    onCall: z.optional(z.enum(['nobody', 'someone'])),
     retryAt: instant,
     /** When the lead is notified. */
     escalateAt: instant,
@@ -112,6 +114,8 @@ const paging = z.object({
   pages: z.array(page),
   /** When one more person is asked. Unset once it is the lead's turn. */
   widenAt: z.optional(instant),
+  /** Who that would be, as of the router's last look. It is only shown, and decides nothing. */
+  widensTo: maybeAccount,
   /** When the lead is asked again. */
   leadAt: z.optional(instant),
 });

@@ -39,7 +39,7 @@ export type WorkForms = {
   ): Promise<ModalView>;
 };
 
-const SEEN_BY_NEXT = 'The next person sees your reason.';
+const SEEN_BY_NEXT = 'The next person and the lead get your reason. It also shows on the work item.';
 const SEEN_BY_HOLDER = 'The current assignee sees your reason.';
 
 export function createWorkForms(deps: FormChoiceDeps & { access: Pick<SubjectAccess, 'fetchAccess'> }): WorkForms {
@@ -62,7 +62,7 @@ export function createWorkForms(deps: FormChoiceDeps & { access: Pick<SubjectAcc
     switch (form) {
       case 'reassign': {
         const who = await buildDestinationInputs([assignment], workName, poolNameOf(assignment));
-        return [...who, reasonInput({ isRequired: needsReason, hint: needsReason ? SEEN_BY_NEXT : undefined })];
+        return [...who, reasonInput({ isRequired: needsReason, hint: SEEN_BY_NEXT })];
       }
       case 'assign':
         return [...whoInputs(workName, await buildAssigneeOptions(deps, [assignment])), reason];

@@ -10,15 +10,17 @@ import {
   type InboxEntries,
   type OpenTask,
   type Overview,
+  type Sentence,
 } from '../../messaging/core/inbox';
 import type { NotificationStore } from '../../messaging/delivery/store';
+import { withPrefix } from '../../messaging/templates/content';
 import { joinPhrases, phrase, toSentence } from '../../messaging/templates/phrase';
 import { unknownAccessOrOutageText, type View } from '../../site/subjects/core/view';
 import { assignmentId, offerOf, subjectOf } from '../core/assignment';
 import { assignmentView, subjectIn } from '../core/view';
 import type { Pools } from '../definition/pools';
 import type { SharedWorkDeps } from '../definition/shared-work';
-import { assignmentCardOf, reassignmentLines } from '../notify/card';
+import { assignmentCardOf, type QuotedReason, reassignmentLines } from '../notify/card';
 import { ASK_LABEL, askContent } from '../notify/messages/asks';
 import { type WorkContent, withWorkItem } from '../notify/messages/content';
 import { briefEscalationText, NO_ACCESS_REMEDY } from '../notify/messages/lead-questions';
@@ -41,6 +43,8 @@ type Deps = SharedWorkDeps &
 
 const MAX_CONCURRENT = 4;
 const SHOWN_POOLS = 10;
+/** A task's lines share one block of 3,000 characters. */
+const SHOWN_REASONS = 4;
 
 /** A person's work for App Home, `/baton` and the digest: their offers, and the requests they get as a lead. */
 export async function loadInboxEntries(deps: Deps, account: AccountId): Promise<InboxEntries> {
@@ -79,9 +83,23 @@ const withoutLinks = (task: OpenTask): OpenTask => ({
 function linesOf(view: View<Assignment>, { kind, to }: Ask): OpenTask['lines'] {
   if (view.access === 'no') return [() => NO_ACCESS_REMEDY];
   if (view.access !== 'yes') return [() => unknownAccessOrOutageText(subjectIn(view))];
-  const lines = kind === 'offer' ? reassignmentLines(assignmentCardOf(view, to)) : [briefEscalationText(view)];
-  return lines.filter((line) => line.length > 0).map((line) => toSentence(line, formatUtc));
+  const card = assignmentCardOf(view, to);
+  const lines = kind === 'offer' ? reassignmentLines(card) : [briefEscalationText(view)];
+  return [
+    ...lines.filter((line) => line.length > 0).map((line) => toSentence(line, formatUtc)),
+    ...card.reasons.slice(-SHOWN_REASONS).map(reasonSentence),
+    ...(card.reasons.length > SHOWN_REASONS ? [() => 'Earlier reasons are on the work item.'] : []),
+  ];
 }
+
+/** Several lines stand as a quote, so that none of them passes for a line that Baton wrote. */
+const reasonSentence =
+  ({ label, text }: QuotedReason): Sentence =>
+  (nameOf, quote) => {
+    const words = quote(text);
+    const quoted = words.includes('\n') ? `\n${words}`.replaceAll('\n', '\n> ') : ` “${words}”`;
+    return `${toSentence(label, formatUtc)(nameOf, quote)}:${quoted}`;
+  };
 
 function toTask(assignment: View<Assignment>, ask: Ask): OpenTask {
   const fullContent = withWorkItem(assignment, askContent(assignment, ask, ask.to));
@@ -92,7 +110,7 @@ function toTask(assignment: View<Assignment>, ask: Ask): OpenTask {
   return {
     noun: WORK_ITEM,
     subject: subjectIn(assignment),
-    title: ASK_LABEL[ask.kind],
+    title: withPrefix(content.titlePrefix, [ASK_LABEL[ask.kind]]).join(''),
     facts: factsLine(content),
     since: sinceOf(assignment),
     dueAt: offer?.round === ask.round ? offer.until : undefined,

@@ -7,7 +7,7 @@ import { assignmentId, progressOf, subjectOf } from '../core/assignment';
 import type { WorkProgress } from '../core/codes';
 import type { StoredPool } from '../definition/pools';
 import { loadSharedWork } from '../definition/shared-work';
-import { busyText } from '../notify/words';
+import { busyText, isEveryoneBusy } from '../notify/words';
 import { toView } from '../panel/view';
 import type { Assignment } from '../schema/assignment-schema';
 import type { Pool } from '../schema/pool-schema';
@@ -135,5 +135,5 @@ export function createTeamLoadCalls(deps: Deps) {
 function causeOfWait(assignment: Assignment): Pick<WaitingItem, 'obstacle' | 'busy'> {
   const phase = assignment.search?.phase;
   const obstacle = phase?.type === 'waiting' ? phase.obstacle : undefined;
-  return { obstacle, busy: obstacle === 'unavailable' ? `Everyone ${busyText(assignment)}` : undefined };
+  return { obstacle, busy: isEveryoneBusy(obstacle, assignment) ? `Everyone ${busyText(assignment)}` : undefined };
 }

@@ -36,6 +36,8 @@ export type LabeledFact = {
 
 /** The content of a message, before it is rendered for Slack, email or a comment. All strings are plain text. */
 export type MessageContent = Statement & {
+  /** A word that begins the title, whatever the site's text says. */
+  readonly titlePrefix?: string;
   /** Shown after the label: the subject, or another name such as that of a schedule. */
   readonly about?: Subject | string;
   /** Set for a list of nothing but pages, which gets Confluence's text. */
@@ -149,9 +151,10 @@ export function compose(
   );
   const hasCustomBody = body !== template.body;
   const labeled = (content.labeled ?? []).filter(({ isInDefaultText }) => !isInDefaultText || hasCustomBody);
-  const title = hasLabel(template)
+  const filledLabel = hasLabel(template)
     ? fillLabel(label, valuesForReader(compactValues(template, content.values), { isRichText: false }))
     : [];
+  const title = withPrefix(content.titlePrefix, filledLabel);
   const name = nameOf({ ...content, about: omitsSubjectName(about, visibility, language) ? '' : about });
   const { leadingRemarks, review, fields } = reviewOf(content, visibility);
   const shownExcerpt = visibility.content ? excerpt.trim() : '';
@@ -298,6 +301,13 @@ function reviewOf(
   const { remarks, fields } = review;
   if (!changed?.followsRemarks) return { leadingRemarks: [], review: reviewLines(review), fields };
   return { leadingRemarks: remarks.flatMap(remarkLines), review: reviewLines({ ...review, remarks: [] }), fields };
+}
+
+/** Leaves a title alone that already begins with the prefix. */
+export function withPrefix(prefix: string | undefined, title: Phrase): Phrase {
+  const [first] = title;
+  if (prefix === undefined || (typeof first === 'string' && first.startsWith(prefix))) return title;
+  return first === undefined ? [prefix] : phrase`${prefix} · ${title}`;
 }
 
 const headlineOf = (title: Phrase, name: string): Phrase =>

@@ -107,3 +107,14 @@ it('lets a lead who is asked about their own work keep it by taking it over', ()
 it('clears the list of people already asked when work is routed again', () => {
   expect(applied({ ...offered, asked: [bert] }, { type: 'route-again', by: lea }).next.asked).toEqual([]);
 });
+
+it('keeps the latest ten reasons of a search, and starts a later search without them', () => {
+  const earlier = Array.from({ length: 10 }, (_, n) => ({ by: bert, reason: `Reason ${n}` }));
+  const { next } = applied({ ...offered, reasons: earlier }, { type: 'reassign', by: ana, reason });
+  expect(next.reasons).toEqual([...earlier.slice(1), { by: ana, reason }]);
+
+  const assigned = applied(next, { type: 'assign', by: lea, to: bert }).next;
+  expect(assigned.reasons).toEqual(next.reasons);
+
+  expect(applied(assigned, { type: 'reassign', by: bert, reason }).next.reasons).toEqual([{ by: bert, reason }]);
+});

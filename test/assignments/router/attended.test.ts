@@ -68,7 +68,7 @@ describe.each(['accepted', 'created with an assignee'])('work that was %s and be
 
     await desk.to(FRIDAY, '15:21');
 
-    expect(desk.told('lea')).toEqual([expect.stringMatching(/^Assignee needed.*changed to Highest/s)]);
+    expect(desk.told('lea')).toEqual([expect.stringMatching(/^Urgent · Assignee needed.*changed to Highest/s)]);
   });
 
   it('asks a holder who is at work first, and then the person on call', async () => {

@@ -48,7 +48,7 @@ describe('the fallback pool', () => {
     const id = await desk.report();
 
     await desk.act(id, 'eva', DECLINE);
-    expect(desk.told('lea')).toEqual([expect.stringMatching(/^Assignee needed/)]);
+    expect(desk.told('lea')).toEqual([expect.stringMatching(/^Urgent · Assignee needed.*Nobody is on call/)]);
 
     await desk.story.hours(46);
     await desk.until(berlin(21, '09:01'));

@@ -371,7 +371,7 @@ describe('held work that an on-call rule of its own pool comes to match', () => 
 
       await desk.raise(id);
 
-      expect(desk.told('chloe')).toEqual([expect.stringMatching(/^Work offered.*you’re on call/)]);
+      expect(desk.told('chloe')).toEqual([expect.stringMatching(/^Urgent · Work offered.*you’re on call/)]);
     },
   );
 

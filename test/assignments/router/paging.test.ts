@@ -28,7 +28,7 @@ describe('an unanswered on-call question', () => {
     ]);
     expect(desk.told('chloe').map((text) => text.split(':')[0])).toEqual([
       ...Array(12).fill('Asked again'),
-      'Work offered',
+      'Urgent · Work offered',
     ]);
     await desk.to(20, '12:00');
     expect([desk.count('chloe', 'dev', 'lea'), desk.summary()]).toEqual([

@@ -22,7 +22,7 @@ it('offers a bug to the person on call, hands it over, and stops routing once it
   const desk = await givenCheckout();
   const id = await desk.report(URGENT);
   expect(desk.told('sam')).toEqual([
-    expect.stringMatching(/^Work offered: SHOP-3 .*accept or reassign by .*you’re on call/),
+    expect.stringMatching(/^Urgent · Work offered: SHOP-3 .*accept or reassign by .*you’re on call/),
   ]);
   expect(read((await desk.view(id))?.explanation?.summary)).toBe(
     'The rule “Urgent bugs” chose Checkout, and sam was next because they were on call.',
@@ -63,7 +63,9 @@ it('offers urgent work at night only to the people on call, then the lead, and d
     expect.stringMatching(/Highest priority · Bug · Reported by .*you’re the backup/),
   ]);
   await desk.story.settle(30);
-  expect(desk.told('lea')).toEqual([expect.stringContaining('Nobody in Checkout accepted')]);
+  expect(desk.told('lea')).toEqual([
+    expect.stringContaining('Baton asked Sam and Priya, who haven’t answered. It has no one else to ask now.'),
+  ]);
   expect(['ines', 'lena', 'tom'].flatMap(desk.told)).toEqual([]);
 
   await desk.press('lea', 'take-over');
@@ -80,7 +82,7 @@ it.each([
 ])('emails %s that is open when its workspace is removed', async (_name, time, fields) => {
   const desk = await givenCheckout(berlin(21, time));
   await desk.report(fields);
-  const [asked] = AGENTS.filter((name) => desk.told(name).some((text) => text.startsWith('Work offered')));
+  const [asked] = AGENTS.filter((name) => desk.told(name).some((text) => text.includes('Work offered: ')));
 
   accepted(await desk.story.admin('slack/delete', { teamId: TEAM }));
   await desk.story.settle(2);

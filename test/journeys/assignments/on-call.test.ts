@@ -226,7 +226,7 @@ describe('a schedule', () => {
     await call('ada', 'schedule/override', { ...EVENING, from: '2026-10-12T10:00', person: TOM });
     await story.settle(1);
 
-    expect(story.slackOf('tom').at(-1)).toMatch(/^Work offered: .*Cards fail/);
+    expect(story.slackOf('tom').at(-1)).toMatch(/^Urgent · Work offered: .*Cards fail/);
   });
 
   it('imports a calendar once every name in it is matched to a person', async () => {

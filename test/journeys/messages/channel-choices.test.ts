@@ -9,7 +9,7 @@ import { loadSchemas } from '../../stored/inputs';
 import { memberPathsOf } from '../../stored/members';
 import { wordsOf } from '../../support/slack-reading';
 import { EVERYTHING, named, openSetupStory, type SetupStory } from '../../support/space-pool';
-import { accepted, PEOPLE, type PersonName, RELEASES, SHOP_1, step, TEAM } from '../../support/story';
+import { accepted, PEOPLE, type PersonName, RELEASES, SHOP_2, step, TEAM } from '../../support/story';
 
 /**
  * A space's titles reach a channel only by the informed choice of someone who answers for that space. Ada is a Jira
@@ -43,10 +43,11 @@ const tableWith = (rule: object): object => ({ rules: [{ ...EVERYTHING, ...rule 
 const route = async (space: string, pool: string) =>
   accepted(await story.admin('routing/save', { space, version: 0, table: tableWith({ pool }) }));
 
-const offerShop1 = async (pool: string, by: PersonName) => {
+/** SHOP-2 has no assignee, so it can be reassigned without a reason. An offer with one never goes to a channel. */
+const offerShop2 = async (pool: string, by: PersonName) => {
   const input = {
-    workItemId: SHOP_1.id,
-    action: { type: 'reassign', pool, reason: 'Theirs' },
+    workItemId: SHOP_2.id,
+    action: { type: 'reassign', pool },
     requestId: `request-${pool}`,
   };
   accepted(await story.call(by, 'assignments/act', input));
@@ -161,7 +162,7 @@ describe('a pool of the site', () => {
     await route(space, pools.it);
     if (space !== 'SHOP') await route('SHOP', pools.other);
 
-    await offerShop1(pools.it, 'ada');
+    await offerShop2(pools.it, 'ada');
 
     expect(cleosOffers()).toEqual([where]);
   });
@@ -189,7 +190,7 @@ it('lets the lead of a space’s own pool choose a public channel, and tells the
   const inPrivate = { channel: { ...IN_RELEASES.channel, id: 'C0BUDGET1' } };
   expect(await editPool('dev', inPrivate, own)).toMatchObject({ error: expect.stringContaining('public channel') });
   expect(JSON.stringify(accepted(await editPool('dev', IN_RELEASES, own)).warnings)).toMatch(TOLD);
-  await offerShop1(own, 'ada');
+  await offerShop2(own, 'ada');
   expect(cleosOffers()).toEqual(['channel']);
 });
 

@@ -183,6 +183,25 @@ it.each([
   },
 );
 
+it('erases the reason for a declined offer with its author, and keeps those of others', async () => {
+  await story.sandbox.close();
+  const desk = await openHelpDesk({ agents: ['ana', 'bert'] });
+  story = desk.story;
+  await desk.rules([{ pool: await desk.pool() }]);
+  const id = await desk.report();
+  accepted(await desk.act(id, 'ana', { type: 'reassign', reason: 'Before my surgery, sorry' }));
+  accepted(await desk.act(id, 'bert', { type: 'reassign', reason: 'This belongs to IT' }));
+
+  story.sandbox.closeAccount(account('ana'));
+  await days(3);
+
+  expect(keysWith('surgery')).toEqual([]);
+  expect((await desk.view(id))?.reasons?.map(({ text }) => text)).toEqual([
+    '[Erased with the account]',
+    'This belongs to IT',
+  ]);
+});
+
 it('erases a person whose shift has ended, and a lead who had stand-ins', async () => {
   await story.sandbox.close();
   const desk = await openHelpDesk({ startAt: berlin(14, '16:50') });

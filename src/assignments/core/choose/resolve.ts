@@ -402,6 +402,7 @@ function wait(
     formerSkills: attempt.demand.formerSkills,
     candidates: choice.candidates,
     isQuiet: isQuiet(transition.next),
+    isHandOver: search.cause === 'hand-over',
     at: transition.at,
   });
   const { escalation } = transition.next;

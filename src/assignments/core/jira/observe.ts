@@ -124,6 +124,7 @@ export function close(
     holder: holder && { ...holder, startClock: undefined, yes: undefined },
     urgent: undefined,
     mayNeedYes: undefined,
+    reasons: undefined,
     // No one is asked about closed work, so the reporter's name isn't kept.
     attention: attention && { ...attention, reporter: undefined },
     write: undefined,
@@ -173,7 +174,10 @@ export function override(
   // Baton aren't followed. An empty `unread` has it read again.
   const wasReleased = transition.next.released !== undefined && !isFollowedRemoval(transition.next.released);
   const isUnmatched = released === undefined && (wasReleased || deferralOf(transition.next)?.until !== undefined);
-  const adopted = set(markMayNeedYes(noteYes(endSearch(adoptJiraAssignee(transition, by)), by, at)), {
+  const chosen = markMayNeedYes(noteYes(endSearch(adoptJiraAssignee(transition, by)), by, at));
+  const from = holder?.id === item.assignee ? undefined : holder?.id;
+  const adopted = set(chosen, {
+    holder: chosen.next.holder && { ...chosen.next.holder, from },
     released,
     unread: isUnmatched ? {} : transition.next.unread,
   });

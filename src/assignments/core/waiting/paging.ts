@@ -47,7 +47,7 @@ export function advancePaging(
   workers: Workers,
 ): { transition: AssignmentTransition; workers: Workers } {
   const run: PagingRun = { teams, out: new Set([...away, ...inactive]), workers, beats: new Map() };
-  const steps = isPaged(before.next) ? [endPages, widen, repeatToLead, repeatPages] : [endPages];
+  const steps = isPaged(before.next) ? [endPages, widen, repeatToLead, repeatPages, noteWhoIsNext] : [endPages];
   const transition = steps.reduce((current, step) => {
     const { search, postponed } = current.next;
     return search?.paging === undefined || postponed !== undefined ? current : step(current, search.paging, run);
@@ -167,6 +167,12 @@ function widen(transition: AssignmentTransition, paging: Paging, run: PagingRun)
     isFirst: true,
     pool: routing.pool,
   });
+}
+
+function noteWhoIsNext(transition: AssignmentTransition, paging: Paging, run: PagingRun): AssignmentTransition {
+  const { since, widenAt = NEVER } = paging;
+  const willWiden = transition.next.search?.phase.type === 'waiting' && widenAt < since + PAGE_EVERYONE_MS;
+  return setPaging(transition, { widensTo: willWiden ? nextInRotation(transition, paging, run) : undefined });
 }
 
 /** The next person who could take the work if they were on call. Outside the rotation's hours, no one is woken. */

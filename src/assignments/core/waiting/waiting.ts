@@ -3,6 +3,7 @@ import { NEVER } from '../../../base/time/instant';
 import type { Assignment, Demand, HolderSearch } from '../../schema/assignment-schema';
 import type { RankedCandidate } from '../../schema/event-schema';
 import type { RoutingRule } from '../../schema/table-schema';
+import { widensBeyondOnCall } from '../choose/choose';
 import { hasSkill } from '../choose/skills';
 import { isShiftRunning, nextAtWork, type Team } from '../choose/team';
 import type { RoutingObstacle, Strategy } from '../codes';
@@ -50,6 +51,7 @@ type Wait = Pick<HolderSearch, 'missed' | 'newRounds' | 'paging'> & {
   readonly candidates: readonly RankedCandidate[];
   /** The work is for the person on call, but must not wake the lead. */
   readonly isQuiet?: boolean;
+  readonly isHandOver?: boolean;
   readonly at: Instant;
 };
 
@@ -64,10 +66,17 @@ export function waitingPhase(wait: Wait): WaitingPhase {
     type: 'waiting',
     obstacle,
     skills: skillsToName(wait),
+    onCall: onCallIn(wait),
     retryAt: retryTime(wait),
     escalateAt,
     newRoundAt: ongoingWait?.newRoundAt ?? newRoundTime(wait, Math.max(escalateAt, at)),
   };
+}
+
+/** Asks the schedule, because for work that must wake no one, a member has no `layer` at night. */
+function onCallIn({ rule, team, isHandOver, at }: Wait): WaitingPhase['onCall'] {
+  if (rule.strategy !== 'on-call' || widensBeyondOnCall(team, { rule, isHandOver })) return undefined;
+  return team.members.some(({ id }) => team.dutyAt(id, at).isOnCall) ? 'someone' : 'nobody';
 }
 
 const MAX_NEW_ROUNDS = 3;

@@ -10,15 +10,16 @@ import {
   pagesIn,
 } from '../../core/assignment';
 import type { ChoiceReason } from '../../core/codes';
-import { isUnanswered } from '../../core/urgent/state';
+import { reasonsOf } from '../../core/reasons';
+import { isPaged, isUnanswered } from '../../core/urgent/state';
 import type { Ask, Assignment, Holder, Page } from '../../schema/assignment-schema';
 import { isHeld } from '../ask-rules';
-import { assignmentCardOf } from '../card';
+import { assignmentCardOf, quoteReasons } from '../card';
 import { workCatalog } from '../catalog';
 import { changeText } from '../change-words';
 import { shiftEndNotes } from '../shift-words';
 import { choiceReasonTextsInRound, poolNameOf } from '../words';
-import type { WorkContent } from './content';
+import { reviewWith, URGENT, type WorkContent } from './content';
 import { questionToLead, standingQuestion } from './lead-questions';
 import { holderText, statusText } from './status';
 
@@ -52,8 +53,9 @@ export function askContent(assignment: Assignment, ask: Pick<Ask, 'kind' | 'roun
   if (!isAwaited(assignment, ask)) return endedContent(assignment, ask, reader);
   // A page, as in paging someone, is an on-call offer without a deadline.
   const offer = pagesIn(assignment).find(({ round }) => round === ask.round) ?? offerOf(assignment);
-  if (offer?.round === ask.round) return offerContent(assignment, offer, reader);
-  return questionToLead(assignment, ask.kind, reader);
+  const question =
+    offer?.round === ask.round ? offerContent(assignment, offer, reader) : questionToLead(assignment, ask.kind, reader);
+  return { ...question, titlePrefix: isPaged(assignment) ? URGENT : undefined };
 }
 
 function endedContent(assignment: Assignment, ask: Pick<Ask, 'kind' | 'round'>, reader: Reader): WorkContent {
@@ -70,28 +72,35 @@ export const endedTemplateOf = (kind: Ask['kind']): EndedTemplate => `${kind ===
 
 function offerContent(assignment: Assignment, offer: Offer | Page, reader: Reader): WorkContent {
   const { to, why, round } = offer;
-  const { by: person, reason } = assignment.search ?? {};
-  const { brief, named, handOver, change } = assignmentCardOf(assignment, reader);
-  const values = { pool: poolNameOf(assignment), to, person, reason };
+  const { brief, named, handOver, change, reasons } = assignmentCardOf(assignment, reader);
+  const review = reviewWith(reasons);
+  const values = { pool: poolNameOf(assignment), to };
   const buttons = ['accept', 'reassign'] as const;
   const due = 'until' in offer ? offer.until : undefined;
   const changeNotes = change.length === 0 ? [] : [change];
   if (why === 'assignee' && reader !== undefined)
-    return { ...say('urgent-assignee', { due }), facts: brief, named, notes: changeNotes, buttons };
+    return { ...say('urgent-assignee', { due }), facts: brief, named, notes: changeNotes, review, buttons };
 
   const facts = [...brief, ...poolAndReasonFacts(assignment, why, round)];
   // Someone who is on call knows why they are woken.
   const notes = why !== 'on-call' && isUnanswered(assignment) ? [...changeNotes, [IS_URGENT]] : changeNotes;
-  if (!('until' in offer)) return { ...say('page', values), facts, named, notes, buttons };
+  if (!('until' in offer)) return { ...say('page', values), facts, named, notes, review, buttons };
 
-  const directTemplate = handOver.length === 0 ? 'offer' : 'hand-over';
-  const template = reader === undefined ? 'channel-offer' : directTemplate;
+  const rest = { facts, named, notes: [...notes, ...shiftEndNotes(offer, reader)], buttons };
+  if (reader === undefined) return { ...say('channel-offer', { ...values, due }), ...rest };
+  if (handOver.length === 0) return { ...say('offer', { ...values, due }), ...rest, review };
+  return { ...handOverStatement(assignment, offer, reader), ...rest };
+}
+
+/** The text quotes only the person who asks. What others wrote follows it, under their own names. */
+function handOverStatement(assignment: Assignment, { until: due }: Offer, reader: AccountId): WorkContent {
+  const { by: person, reason } = assignment.search ?? {};
+  const reasons = reasonsOf(assignment);
+  const own = reasons.find((each) => each.by === person && each.reason === reason);
+  const others = reasons.filter((each) => each !== own);
   return {
-    ...say(template, { ...values, due }),
-    facts,
-    named,
-    notes: [...notes, ...shiftEndNotes(offer, reader)],
-    buttons,
+    ...say('hand-over', { pool: poolNameOf(assignment), due, person, reason: own?.reason }),
+    review: reviewWith(quoteReasons(others, reader)),
   };
 }
 
@@ -127,7 +136,12 @@ function heldContent(
   // A person whose own work was reopened needs no other reason.
   const why = holder.isReopened && holder.why === 'before' ? undefined : holder.why;
   // Leaves out any later search or escalation, so that the card has the facts that were stored with the holder.
-  const { brief, named } = assignmentCardOf({ ...assignment, search: undefined, escalation: undefined }, reader);
+  const { brief, named, reasons } = assignmentCardOf(
+    { ...assignment, search: undefined, escalation: undefined },
+    reader,
+  );
+  // An offer has already shown the reasons, and those of a later search aren't why the reader got the work.
+  const showsReasons = kind === 'assigned' && assignment.search === undefined;
   return {
     ...say(kind === 'offer' ? acceptedTemplate : 'assigned', {
       pool: poolNameOf(assignment),
@@ -139,6 +153,7 @@ function heldContent(
     }),
     facts: [...brief, ...poolAndReasonFacts(assignment, reader === undefined ? undefined : why, holder.round)],
     named,
+    review: showsReasons ? reviewWith(reasons) : undefined,
     buttons: isStopped(assignment) ? [] : ['reassign'],
   };
 }

@@ -6,6 +6,7 @@ import type { View } from '../../../site/subjects/core/view';
 import { subjectIn } from '../../core/view';
 import type { Assignment } from '../../schema/assignment-schema';
 import { briefOf } from '../brief';
+import type { QuotedReason } from '../card';
 import { workCatalog } from '../catalog';
 import type { AssignmentButtonId } from '../slack/actions';
 
@@ -20,6 +21,15 @@ export type WorkContent<ButtonId extends string = AssignmentButtonId> = MessageC
   /** The target of "Open in Jira". Screen readers announce `name` with each button. */
   readonly link?: { readonly url: string; readonly name: string; readonly label?: string };
 };
+
+/** Begins the title of a page. */
+export const URGENT = 'Urgent';
+
+/** As remarks, reasons arrive whole whatever the site's text says, and only in a direct message or an email. */
+export function reviewWith(reasons: readonly QuotedReason[]): WorkContent['review'] {
+  if (reasons.length === 0) return undefined;
+  return { remarks: reasons.map(({ label, text }) => ({ label, value: text, isWhole: true })), fields: [] };
+}
 
 /** Adds the work item's name, link, and field values to a message. A `View` has only what its reader may see. */
 export function withWorkItem(assignment: View<Assignment>, statement: WorkContent): WorkContent {
@@ -37,7 +47,10 @@ export function withWorkItem(assignment: View<Assignment>, statement: WorkConten
 }
 
 /** The message for a reader whose access Jira denies or doesn't confirm. */
-export function hiddenWorkContent(view: View<Assignment>, { template, buttons = [] }: WorkContent): WorkContent {
+export function hiddenWorkContent(
+  view: View<Assignment>,
+  { template, titlePrefix, buttons = [] }: WorkContent,
+): WorkContent {
   const canCheck = buttons.length > 0;
   const isDenied = view.access === 'no';
   const content = withWorkItem(
@@ -45,7 +58,13 @@ export function hiddenWorkContent(view: View<Assignment>, { template, buttons = 
     workCatalog.say(isDenied ? 'hidden' : 'unconfirmed', { title: template.label, canCheck }),
   );
   const notes = isDenied ? [[howToGetAccess({ canCheck })]] : [];
-  return { ...content, notes, link: isDenied ? undefined : content.link, buttons: canCheck ? ['check-access'] : [] };
+  return {
+    ...content,
+    titlePrefix,
+    notes,
+    link: isDenied ? undefined : content.link,
+    buttons: canCheck ? ['check-access'] : [],
+  };
 }
 
 export const howToGetAccess = ({ canCheck }: { canCheck: boolean }): string =>

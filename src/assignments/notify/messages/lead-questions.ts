@@ -5,15 +5,25 @@ import { isUnanswered } from '../../core/urgent/state';
 import type { Ask, Assignment } from '../../schema/assignment-schema';
 import { assignmentCardOf } from '../card';
 import { workCatalog } from '../catalog';
-import { busyText, choiceReasonTextsInRound, departureText, newRoundText, obstacleText, poolNameOf } from '../words';
-import type { WorkContent } from './content';
+import {
+  briefObstacleText,
+  choiceReasonTextsInRound,
+  departureText,
+  isEveryoneBusy,
+  namesWhoWasAsked,
+  newRoundText,
+  obstacleText,
+  poolNameOf,
+} from '../words';
+import { reviewWith, type WorkContent } from './content';
 import { statusText } from './status';
 
 const { say } = workCatalog;
 
 /** Asks the lead to confirm Baton's choice (a suggestion), or to choose someone themselves (an escalation). */
 export function questionToLead(assignment: Assignment, kind: Ask['kind'], reader: AccountId | undefined): WorkContent {
-  const { brief, named, change } = assignmentCardOf(assignment, reader);
+  const { brief, named, change, reasons } = assignmentCardOf(assignment, reader);
+  const review = reviewWith(reasons);
   const notes = [change, ...standInNotes(assignment), newRoundText(assignment)].filter((note) => note.length > 0);
   const pool = poolNameOf(assignment);
   const phase = assignment.search?.phase;
@@ -24,28 +34,31 @@ export function questionToLead(assignment: Assignment, kind: Ask['kind'], reader
       why: choiceReasonTextsInRound(assignment, phase.why, phase.round).they,
       due: phase.until,
     });
-    return { ...statement, facts: [...brief, pool], named, notes, buttons: ['confirm', 'choose-other'] };
+    return { ...statement, facts: [...brief, pool], named, notes, review, buttons: ['confirm', 'choose-other'] };
   }
   const statement = say('escalation', {
     pool,
     problem: escalationText(assignment),
     next: remedyText(assignment),
-    allBusy: assignment.escalation?.because === 'unavailable',
+    allBusy: isEveryoneBusy(assignment.escalation?.because, assignment),
     noneAccepted: assignment.escalation?.because === 'not-accepted',
   });
   const facts = problemNamesPool(assignment) ? brief : [...brief, pool];
   const leave = mayStayUnassigned(assignment) ? (['leave-unassigned'] as const) : [];
-  return { ...statement, facts, named, notes, buttons: ['assign', 'take-over', ...leave] };
+  return { ...statement, facts, named, notes, review, buttons: ['assign', 'take-over', ...leave] };
 }
 
 /** What an escalation says while Baton searches again, and nobody holds the work. */
 export function standingQuestion(assignment: Assignment, reader: AccountId | undefined): WorkContent {
-  const { brief, named } = assignmentCardOf(assignment, reader);
+  const { brief, named, reasons } = assignmentCardOf(assignment, reader);
   const statement = say('escalation-standing', { status: statusText(assignment, reader) });
-  return { ...statement, facts: [...brief, poolNameOf(assignment)], named, buttons: ['assign', 'take-over'] };
+  const facts = [...brief, poolNameOf(assignment)];
+  return { ...statement, facts, named, review: reviewWith(reasons), buttons: ['assign', 'take-over'] };
 }
 
-function problemNamesPool({ escalation }: Assignment): boolean {
+function problemNamesPool(assignment: Assignment): boolean {
+  const { escalation } = assignment;
+  if (namesWhoWasAsked(escalation?.because, assignment)) return false;
   if (escalation?.because === 'holder-gone') return escalation.departure === 'left-pool';
   return escalation === undefined || !['holder-away', 'emptied'].includes(escalation.because);
 }
@@ -56,7 +69,7 @@ const standInNotes = ({ routing }: Assignment): readonly Phrase[] =>
     : [phrase`You’re deciding for ${{ person: routing.lead }}, who isn’t available.`];
 
 /** Explains why the lead has to step in. */
-function escalationText(assignment: Assignment): Phrase {
+function escalationText(assignment: Assignment, describeObstacle = obstacleText): Phrase {
   const { search, escalation, holder } = assignment;
   const phase = search?.phase;
   if (phase?.type === 'suggested')
@@ -67,14 +80,13 @@ function escalationText(assignment: Assignment): Phrase {
     const work = isStarted(assignment) ? 'has this work in progress' : 'hasn’t started this work';
     return phrase`${holder ? { person: holder.id } : 'The assignee'} isn’t available for a day or more, and ${work}.`;
   }
-  if (escalation.because !== 'holder-gone') return obstacleText(escalation.because, assignment);
+  if (escalation.because !== 'holder-gone') return describeObstacle(escalation.because, assignment);
   const left = departureText(escalation.departure ?? 'left-pool', assignment);
   return phrase`${holder ? { person: holder.id } : 'The assignee'} ${left} with this work in progress.`;
 }
 
 /** A shorter version for lists, which have no room to show a time. */
-export const briefEscalationText = (assignment: Assignment): Phrase =>
-  assignment.escalation?.because === 'unavailable' ? [`Everyone ${busyText(assignment)}.`] : escalationText(assignment);
+export const briefEscalationText = (assignment: Assignment): Phrase => escalationText(assignment, briefObstacleText);
 
 /** What a list tells a lead who can't open the work item. */
 export const NO_ACCESS_REMEDY = 'Ask a Jira admin to give you access, or to choose an assignee.';

@@ -1,12 +1,13 @@
 import { joinPhrases, type Phrase } from '../../../messaging/templates/phrase';
 import type { View } from '../../../site/subjects/core/view';
 import { offerOf, subjectOf } from '../../core/assignment';
+import { isPaged } from '../../core/urgent/state';
 import { assignmentCardOf } from '../../notify/card';
 import { workCatalog } from '../../notify/catalog';
 import { changeClause } from '../../notify/change-words';
 import { endedTemplateOf } from '../../notify/messages/asks';
 import type { WorkContent } from '../../notify/messages/content';
-import { howToGetAccess } from '../../notify/messages/content';
+import { howToGetAccess, URGENT } from '../../notify/messages/content';
 import { briefEscalationText } from '../../notify/messages/lead-questions';
 import type { BundleButtonId } from '../../notify/slack/actions';
 import { workItems } from '../../notify/words';
@@ -36,7 +37,9 @@ export function bundleContent(bundle: Bundle, views: readonly View<Assignment>[]
   const lineNotes = isSameNote ? [] : notes;
   const statement = isOpen ? requestListContent(bundle, listed, sharedNote) : heldListContent(bundle);
   const about = workItems(count);
-  if (listed.length === 0) return hiddenListContent(views, { title: statement.template.label, about, isOpen });
+  const titlePrefix = isOpen && views.some(isPaged) ? URGENT : undefined;
+  if (listed.length === 0)
+    return { ...hiddenListContent(views, { title: statement.template.label, about, isOpen }), titlePrefix };
 
   const cards = listed.map((view) => assignmentCardOf(view, bundle.to));
   const noteAt = (index: number): Phrase => {
@@ -48,6 +51,7 @@ export function bundleContent(bundle: Bundle, views: readonly View<Assignment>[]
   };
   return {
     ...statement,
+    titlePrefix,
     about,
     list: listed.map((view, index) => ({ subject: subjectOf(view), note: noteAt(index) })),
     named: cards.flatMap(({ named }) => named),

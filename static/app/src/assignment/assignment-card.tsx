@@ -15,7 +15,7 @@ import type { Tone } from '../ui/tone';
 import { type AssignmentMutation, showAssignment } from './act';
 import styles from './assignment.module.css';
 import { useAssignmentControls } from './controls';
-import { PhraseText, phraseText } from './phrase-text';
+import { PhraseText, phraseText, ReasonQuotes } from './phrase-text';
 import { peopleNamedIn } from './view';
 
 const TryAgain = lazy(async () => ({ default: (await import('./try-again')).TryAgain }));
@@ -52,6 +52,7 @@ export function AssignmentCard({ view, names, isNext }: Props): ReactElement {
 
   return (
     <Card id={ASSIGNMENT_CARD_ID} name={texts.title} heading={heading} menu={<Menu {...menu} />}>
+      <ReasonQuotes reasons={view.reasons} people={people} />
       {problem === undefined ? null : (
         <p className="warning" role="alert">
           <PhraseText phrase={problem} people={people} />

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Phrase } from '../../../../src/assignments/panel/contract';
+import type { Phrase, QuotedReason } from '../../../../src/assignments/panel/contract';
 import type { PeopleNames } from '../people/people';
 import { formatInstant } from '../ui/dates';
 
@@ -14,8 +14,20 @@ export const phraseText = (phrase: Phrase, people: PeopleNames, format = formatI
 export const PhraseText = ({ phrase, people }: { phrase: Phrase; people: PeopleNames }): ReactNode =>
   phraseText(phrase, people);
 
-export const peopleInDetails = (details: readonly Phrase[]): readonly string[] =>
-  details.flat().flatMap((part) => (typeof part === 'object' && 'person' in part ? part.person : []));
+export const peopleInDetails = (details: readonly Phrase[], reasons: readonly QuotedReason[] = []): readonly string[] =>
+  [...details, ...reasons.map(({ label }) => label)]
+    .flat()
+    .flatMap((part) => (typeof part === 'object' && 'person' in part ? part.person : []));
+
+type QuotesProps = { reasons: readonly QuotedReason[] | undefined; people: PeopleNames };
+
+export const ReasonQuotes = ({ reasons, people }: QuotesProps): ReactNode =>
+  reasons?.map((reason) => (
+    <blockquote key={JSON.stringify(reason)}>
+      <p className="subtle">{phraseText(reason.label, people)}</p>
+      <p dir="auto">{reason.text}</p>
+    </blockquote>
+  ));
 
 export const DetailLines = ({ details, people }: { details: readonly Phrase[]; people: PeopleNames }): ReactNode =>
   details.map((phrase) => (

@@ -34,10 +34,19 @@ export function peopleNamedIn({
   suggested,
   headline,
   details,
+  reasons = [],
   problem = [],
   explanation,
 }: AssignmentView): readonly (string | undefined)[] {
-  const parts = [headline, ...details, problem, explanation?.summary ?? [], explanation?.candidates ?? []].flat();
+  const labels = reasons.map(({ label }) => label);
+  const parts = [
+    headline,
+    ...details,
+    ...labels,
+    problem,
+    explanation?.summary ?? [],
+    explanation?.candidates ?? [],
+  ].flat();
   const named = parts.flatMap((part) => (typeof part === 'object' && 'person' in part ? [part.person] : []));
   return [holder, offeredTo, suggested, explanation?.chosen, ...named];
 }

@@ -62,6 +62,7 @@ export function AssignmentDialog(props: DialogProps<'assignment'>): ReactElement
       ) : null}
       <TextAreaField
         label={needsReason ? texts.reason : texts.optionalReason}
+        hint={type === 'reassign' ? texts.assignment.reasonReaders : undefined}
         minimumRows={2}
         error={errors.reason}
         value={reason}

@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import { showAssignment, useAssignmentMutation } from '../assignment/act';
-import { DetailLines, peopleInDetails } from '../assignment/phrase-text';
+import { DetailLines, peopleInDetails, ReasonQuotes } from '../assignment/phrase-text';
 import { openDialog } from '../dialog/open-dialog';
 import { usePeople } from '../people/people';
 import { assignmentTexts } from '../texts/assignment';
@@ -16,9 +16,9 @@ type Props = { task: LeadTask; outcome: TaskResult | undefined; record: (result:
 
 /** Asks a lead to choose an assignee, or to confirm the one whom Baton suggests. */
 export function LeadRow({ task, outcome, record }: Props): ReactElement {
-  const { workItemId, key, round, since, suggested, needsReason, canLeaveUnassigned, isHidden, details } =
+  const { workItemId, key, round, since, suggested, needsReason, canLeaveUnassigned, isHidden, details, reasons } =
     task.question;
-  const people = usePeople(peopleInDetails(details));
+  const people = usePeople(peopleInDetails(details, reasons));
   const recordChoice = (): void => record({ badge: { tone: 'good', label: texts.outcomes.assign } });
   const mutation = useAssignmentMutation(({ holder }) =>
     holder === undefined ? record({ badge: { tone: 'quiet', label: assignmentTexts.leftUnassigned } }) : recordChoice(),
@@ -45,6 +45,7 @@ export function LeadRow({ task, outcome, record }: Props): ReactElement {
       end={!isHidden && <RowMenu task={task} items={others} />}
     >
       <DetailLines details={details} people={people} />
+      <ReasonQuotes reasons={reasons} people={people} />
       <Outcome change={mutation} what={assignmentTexts.failed} />
     </Row>
   );

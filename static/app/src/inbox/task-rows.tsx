@@ -14,7 +14,7 @@ import { answerNotesOf, changeIn } from '../approval/turns';
 import { UndoButton } from '../approval/undo-button';
 import { causeText } from '../approval/wait';
 import { showAssignment, useAssignmentMutation } from '../assignment/act';
-import { DetailLines, peopleInDetails } from '../assignment/phrase-text';
+import { DetailLines, peopleInDetails, ReasonQuotes } from '../assignment/phrase-text';
 import { openDialog } from '../dialog/open-dialog';
 import { AppLink } from '../frame/app-link';
 import { to } from '../frame/destinations';
@@ -194,8 +194,8 @@ function NextStep({ task, people }: { task: FollowUp; people: PeopleNames }): Re
 }
 
 export function WorkRow({ task, outcome, record }: Props<WorkTask>): ReactElement {
-  const { workItemId, key, round, details } = task.offer;
-  const people = usePeople(peopleInDetails(details));
+  const { workItemId, key, round, details, reasons } = task.offer;
+  const people = usePeople(peopleInDetails(details, reasons));
   const mutation = useAssignmentMutation(() => record({ badge: { tone: 'good', label: texts.outcomes.accept } }));
   const accept = (): void => mutation.mutate({ action: { type: 'accept' }, workItemId, round });
   const reassign = (): void =>
@@ -221,6 +221,7 @@ export function WorkRow({ task, outcome, record }: Props<WorkTask>): ReactElemen
       end={<RowMenu task={task} items={[]} />}
     >
       {outcome ? null : <DetailLines details={details} people={people} />}
+      {outcome ? null : <ReasonQuotes reasons={reasons} people={people} />}
       <Outcome change={mutation} what={assignmentTexts.failed} />
     </Row>
   );

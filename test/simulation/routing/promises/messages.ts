@@ -104,7 +104,7 @@ function buttonPromises(seen: SeenMessage, work: WorkEvidence): string[] {
   const mayAnswer = seen.buttons.some((id) => ANSWERS.includes(id));
   // A lead who was asked for an assignee can choose one for as long as nobody holds the work.
   const isUnassigned = asks.some(({ kept }) => kept?.search !== undefined && kept.holder === undefined);
-  const mayStillAssign = isUnassigned && /^(Not assigned yet|Assignee needed)$/.test(seen.headline);
+  const mayStillAssign = isUnassigned && /^(Not assigned yet|(Urgent · )?Assignee needed)$/.test(seen.headline);
   // An assignee who hears that an edit has made their work urgent can accept it there, until someone has.
   const mayStillAccept =
     row.topic === 'misplaced' &&
