@@ -1,5 +1,7 @@
 import { REAL_DURATIONS } from '../sandbox/forge/durations';
+import { CHECKOUT_TEAM } from '../sandbox/world/checkout';
 import { companyWorld } from '../sandbox/world/service-desk';
+import { accountId } from '../sandbox/world/world';
 import { MINUTE_MS } from '../src/base/shared/durations';
 import { actionsOf, wordsOf } from '../test/support/slack-reading';
 import { accepted, openStory, PEOPLE, type PersonName, type Place, step, TEAM } from '../test/support/story';
@@ -19,6 +21,7 @@ const SWEEP_MS = 5 * MINUTE_MS;
 const OTHER_EVENTS = 100;
 /** The people to whom the rules of the space SHOP offer a task, in turns. */
 const AGENTS = ['Sam', 'Priya', 'Ines', 'Tom', 'Lena'];
+const AGENTS_GROUP = { id: '5c0de0a1-6f35-4b2e-9d0c-1c6f9f2d7a55', name: 'checkout' };
 const ADA = PEOPLE.ada.accountId;
 
 type Office = Awaited<ReturnType<typeof openOffice>>;
@@ -28,7 +31,9 @@ type Wait = { readonly answer: number; readonly result: number; readonly reads: 
 /** A site on which each call takes its usual time on the simulated clock, so that every run gives the same figures. */
 async function openOffice() {
   const pace = createPace(CONCURRENCY);
-  const story = await openStory({ world: companyWorld, startAt: Date.UTC(2026, 9, 12, 9), turnstile: pace.turnstile });
+  const group = { ...AGENTS_GROUP, members: CHECKOUT_TEAM.map(({ handle }) => accountId(handle)) };
+  const world = { ...companyWorld, groups: [...companyWorld.groups, group] };
+  const story = await openStory({ world, startAt: Date.UTC(2026, 9, 12, 9), turnstile: pace.turnstile });
   const { sandbox } = story;
   const { clock, faults, slack } = sandbox;
   const steps = [step(['ben', 'cleo'])];
@@ -178,7 +183,7 @@ async function timeAutomaticStart(office: Office, title: string, others = 0): Pr
   return result;
 }
 
-async function timeRouting(office: Office, name: string): Promise<readonly Line[]> {
+async function timeRouting(office: Office, name: string): Promise<Record<'offer' | 'acceptance', number>> {
   const { sandbox, rest, time, hasButton, click, shows } = office;
   const title = `Voucher ${name}`;
   const members = sandbox.world.workspaces.flatMap((each) => (each.teamId === TEAM ? each.members : []));
@@ -196,9 +201,22 @@ async function timeRouting(office: Office, name: string): Promise<readonly Line[
     () => click(user, title, 'accept'),
     () => !hasButton(user, title, 'accept') && shows(user, title, /accepted|assigned|yours/i),
   );
+  return { offer: offer.result, acceptance: acceptance.result };
+}
+
+/** The second offer comes after the pool has been changed to a group, so the chosen person's groups are looked up. */
+async function timeOffers(office: Office): Promise<readonly Line[]> {
+  const { offer, acceptance } = await timeRouting(office, 'last');
+  const { admin } = office.story;
+  const { id = '' } = accepted(await admin('pools/list')).pools.find(({ name }) => name === 'Checkout') ?? {};
+  const { version, draft } = accepted(await admin('pools/get', { id }));
+  const people = draft?.people?.map((each) => ({ ...each, viaGroup: true }));
+  accepted(await admin('pools/save', { id, version, pool: { ...draft, people, groups: [AGENTS_GROUP] } }));
+  const inGroup = await timeRouting(office, 'for the group');
   return [
-    atMost('seconds from a new work item to its offer', offer.result, 4.9),
-    atMost('seconds from accepting to the final message', acceptance.result, 6),
+    atMost('seconds from a new work item to its offer', offer, 4.9),
+    atMost('the same if the pool is a Jira group', inGroup.offer, 4.9),
+    atMost('seconds from accepting to the final message', acceptance, 6),
   ];
 }
 
@@ -210,7 +228,7 @@ export async function countWaits(): Promise<readonly Section[]> {
   await timeApprovals(office, 'first');
   const lines = [
     ...(await timeApprovals(office, 'second')),
-    ...(await timeRouting(office, 'last')),
+    ...(await timeOffers(office)),
     atMost(
       `seconds until an automatic start among ${OTHER_EVENTS} events a minute`,
       await timeAutomaticStart(office, 'Busy contract', OTHER_EVENTS),

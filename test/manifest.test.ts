@@ -123,6 +123,7 @@ const jiraCalls = (jira: Jira): CallsOf<Jira> => ({
   fetchUserGroups: () => jira.fetchUserGroups(someone),
   findPeople: () => jira.findPeople('ada'),
   fetchGroupMembers: () => jira.fetchGroupMembers(GROUP, 10),
+  countGroupMembers: () => jira.countGroupMembers(GROUP),
   hasGroup: () => jira.hasGroup(GROUP),
   fetchRoleActors: () => jira.fetchRoleActors('SHOP', '10101'),
   isOtherAdmin: () => jira.isOtherAdmin(someone),

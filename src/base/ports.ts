@@ -212,6 +212,8 @@ export type ProductRequest = {
   readonly language?: string;
   /** Set if the request must not be repeated. It is then sent only if there is time to wait for its answer. */
   readonly isOnceOnly?: true;
+  /** Shortens the wait for the answer, for a read that its caller can do without. */
+  readonly timeoutMs?: number;
 };
 
 export type ProductResponse = {

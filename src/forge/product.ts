@@ -22,7 +22,7 @@ export function createForgeProduct(
   const spent = { calls: 0, ms: 0 };
 
   async function callInTime(as: keyof ProductApi, request: ProductRequest): Promise<ProductResponse> {
-    const timeoutMs = timeForCall(clock, TIMEOUT_MS, request.isOnceOnly);
+    const timeoutMs = timeForCall(clock, request.timeoutMs ?? TIMEOUT_MS, request.isOnceOnly);
     if (timeoutMs === undefined)
       throw isSlow() ? new TooSlowError(product, `${product} is slow`) : new OutOfTimeError();
     const send: Send = (path, init) => api[as]()[SENDERS[product]](path, init);

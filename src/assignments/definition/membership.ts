@@ -1,39 +1,41 @@
 import type { Ports } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
 import { HOUR_MS, SKIP_CACHE } from '../../base/shared/durations';
-import { PermanentError } from '../../base/shared/errors';
+import { unlessRefused } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
 import type { PeopleLists } from '../../site/subjects/access/people-lists';
 import { MAX_MEMBERS } from '../schema/limits';
 import type { Pool } from '../schema/pool-schema';
 import { routingTask } from '../store/tasks';
+import { groupMembersOf, isLongList } from './group-lists';
 
-type Deps = Pick<Ports, 'queue'> & { lists: Pick<PeopleLists, 'fetchMembers'> };
+type Deps = Pick<Ports, 'queue'> & { lists: Pick<PeopleLists, 'fetchMembers' | 'fetchGroups'> };
 
 /** Checks whether a person is in a pool now. The pool's stored list of members can be a day old. */
 export function createMembership({ lists, queue }: Deps) {
-  /** Undefined if Jira doesn't return the whole group. */
-  async function fetchGroupMembers(group: string, maxAgeMs: number): Promise<readonly AccountId[] | undefined> {
-    try {
-      return await lists.fetchMembers(group, MAX_MEMBERS, maxAgeMs);
-    } catch (error) {
-      if (error instanceof PermanentError) return undefined;
-      throw error;
-    }
+  /** If Jira doesn't return a whole group, the stored list decides. */
+  async function isListed(pool: Pool, person: AccountId, maxAgeMs: number): Promise<boolean> {
+    const groupLists = await Promise.all(
+      pool.groups.map(({ id }) => unlessRefused(lists.fetchMembers(id, MAX_MEMBERS, maxAgeMs))),
+    );
+    return groupLists.some((groupMembers) => groupMembers?.includes(person) ?? isInStoredList(pool, person));
   }
 
-  async function isMember({ id: pool, people, groups, members }: Pool, person: AccountId): Promise<boolean> {
-    const isAddedByName = people.some(({ id, viaGroup }) => id === person && !viaGroup);
+  /** In a large pool, the person's own groups cost far less than the list. */
+  async function wasMemberRecently(pool: Pool, person: AccountId): Promise<boolean> {
+    if (!isLongList(groupMembersOf(pool))) return isListed(pool, person, HOUR_MS);
+    const theirGroups = await unlessRefused(lists.fetchGroups(person, HOUR_MS));
+    return pool.groups.some(({ id }) => theirGroups?.includes(id));
+  }
+
+  async function isMember(pool: Pool, person: AccountId): Promise<boolean> {
+    const isAddedByName = pool.people.some(({ id, viaGroup }) => id === person && !viaGroup);
     if (isAddedByName) return true;
-    const isInStoredList = members.some(({ id }) => id === person);
-    // A cached list is enough to admit a person, but refusing them requires a fresh list.
-    for (const maxAgeMs of [HOUR_MS, SKIP_CACHE]) {
-      const groupLists = await Promise.all(groups.map(({ id }) => fetchGroupMembers(id, maxAgeMs)));
-      // If a group can't be read, the stored list decides.
-      if (groupLists.some((groupMembers) => groupMembers?.includes(person) ?? isInStoredList)) return true;
-    }
+    // A cached answer is enough to admit a person, but refusing them requires a fresh list.
+    if ((await wasMemberRecently(pool, person)) || (await isListed(pool, person, SKIP_CACHE))) return true;
     // The person is in none of the groups, so a stored list that has them is out of date.
-    if (isInStoredList) await queue.push('commands', routingTask.of({ type: 'refresh-routing', scope: { pool } }));
+    if (isInStoredList(pool, person))
+      await queue.push('commands', routingTask.of({ type: 'refresh-routing', scope: { pool: pool.id } }));
     return false;
   }
 
@@ -41,3 +43,5 @@ export function createMembership({ lists, queue }: Deps) {
 }
 
 export type Membership = ReturnType<typeof createMembership>;
+
+const isInStoredList = ({ members }: Pool, person: AccountId): boolean => members.some(({ id }) => id === person);

@@ -6,6 +6,7 @@ import type { EntityWrite, Ports } from '../../base/ports';
 import { type AccountId, type Instant, toAccountId } from '../../base/shared/brand';
 import { isSameName } from '../../base/shared/names';
 import { withoutNewer } from '../../base/shared/newer-rows';
+import { inParallel } from '../../base/shared/parallel';
 import { type DeepReadonly, readOrThrow } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { Jira } from '../../clients/atlassian/jira/jira';
@@ -15,6 +16,7 @@ import { MAX_MEMBERS, MAX_POOLS } from '../schema/limits';
 import { type Pool, type PoolDraft, pool as poolSchema } from '../schema/pool-schema';
 import { commitCatalog, loadCatalog, type RoutingCatalog } from './catalog';
 import { changesBetween } from './changes';
+import { createLastLists, groupMembersOf, lastListKey } from './group-lists';
 
 /**
  * Stores pools, the groups of people that rules route work to. Each pool has a row, and an entry in the site's catalog
@@ -84,12 +86,19 @@ export type Pools = {
   setSwitch(id: string, position: SwitchPosition, by: AccountId): Promise<boolean>;
   /** Looks up the pool's groups again. Returns true if the members changed. */
   refresh(id: string): Promise<boolean>;
+  /** Whether the pool's groups have more or fewer members than at the last refresh. Costs three points a group. */
+  isResized(id: string): Promise<boolean>;
 };
 
-type Deps = Pick<Ports, 'store' | 'clock' | 'ids' | 'correlation'> & { jira: Pick<Jira, 'fetchGroupMembers'> };
+type Deps = Pick<Ports, 'store' | 'clock' | 'ids' | 'correlation'> & {
+  jira: Pick<Jira, 'fetchGroupMembers' | 'countGroupMembers'>;
+};
 type Change = 'pool.created' | 'pool.changed' | 'pool.archived';
 
+const GROUPS_AT_ONCE = 5;
+
 export function createPools({ store, clock, ids, correlation, jira }: Deps): Pools {
+  const lastLists = createLastLists({ store, clock });
   const find: Pools['find'] = async (id) => parseActive(await store.getEntity('pool', id));
   const list: Pools['list'] = async () => (await loadCatalog(store)).pools;
   const listIds = async (): Promise<readonly string[]> => (await list()).map(({ id }) => id);
@@ -107,10 +116,23 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
     return sortedByName(stored.flatMap((each) => each?.pool ?? []));
   }
 
-  function fetchMembers({ people, groups }: PoolDraft): Promise<readonly AccountId[] | undefined> {
+  /** `size` is the sum of the groups' sizes. */
+  async function fetchList({ people, groups }: PoolDraft): Promise<{ members?: readonly AccountId[]; size: number }> {
     const users = people.filter(({ viaGroup }) => !viaGroup).map(({ id }) => id);
-    const named = { users, groups: groups.map(({ id }) => id) };
-    return expandGroups(named, MAX_MEMBERS, (group) => jira.fetchGroupMembers(group, MAX_MEMBERS));
+    let size = 0;
+    const members = await expandGroups({ users, groups: groups.map(({ id }) => id) }, MAX_MEMBERS, async (group) => {
+      const found = await jira.fetchGroupMembers(group, MAX_MEMBERS);
+      size += found?.length ?? 0;
+      return found;
+    });
+    return { members, size };
+  }
+
+  async function isResized(id: string): Promise<boolean> {
+    const [stored, [lastList]] = await Promise.all([find(id), lastLists.get([lastListKey(id)])]);
+    if (stored === undefined) return false;
+    const sizes = await inParallel(GROUPS_AT_ONCE, stored.pool.groups, (group) => jira.countGroupMembers(group.id));
+    return sizes.reduce((sum, size) => sum + size, 0) !== (lastList?.size ?? groupMembersOf(stored.pool).size);
   }
 
   async function saveOnce(id: string, save: SaveRequest): Promise<Result<StoredPool, PoolRefusal> | undefined> {
@@ -170,13 +192,17 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
     retryOnConflict(`pool ${id}`, async () => {
       const existing = await find(id);
       if (existing === undefined) return false;
-      const found = await fetchMembers(existing.pool);
+      const at = clock.now();
+      const { members: found, size } = await fetchList(existing.pool);
       if (found === undefined) return false;
       const isAddedByLead = mayHaveGroupsFromLead(existing.pool) || undefined;
       const pool = { ...existing.pool, members: withJoinTimes(found, existing.pool, clock.now(), isAddedByLead) };
-      if (changesBetween(existing.pool, pool).changes.length === 0) return false;
+      const hasChanged = changesBetween(existing.pool, pool).changes.length > 0;
       const writes = toWrites('pool.changed', existing, { ...existing, pool }, 'system');
-      return (await store.commit(writes)) === 'committed' || undefined;
+      if (hasChanged && (await store.commit(writes)) !== 'committed') return undefined;
+      // Without this note, the router only checks more. A failure must not hide that the members have changed.
+      await Promise.allSettled([lastLists.put([[lastListKey(id), { at, size }]])]);
+      return hasChanged;
     });
 
   /** The pool and its audit entry. */
@@ -207,7 +233,7 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
     loadAll,
     loadEvery: async () => sortedByName(await loadMany(await listIds())),
     list,
-    fetchMembers,
+    fetchMembers: async (draft) => (await fetchList(draft)).members,
     save(save) {
       const id = save.opened?.id ?? save.newId ?? ids.next('pool');
       return retryOnConflict(`pool ${id}`, () => saveOnce(id, save));
@@ -216,6 +242,7 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
     archive,
     setSwitch,
     refresh,
+    isResized,
   };
 }
 

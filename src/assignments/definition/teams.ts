@@ -12,6 +12,7 @@ import type { Rota } from '../core/on-call/rotation';
 import { capacityOf, type Pool } from '../schema/pool-schema';
 import type { Schedules } from '../store/schedules';
 import type { AssignabilityCheck } from './assignable';
+import { groupMembersOf } from './group-lists';
 import type { Pools } from './pools';
 
 /**
@@ -184,6 +185,8 @@ export function teamAt(facts: Facts, at: Instant): Team {
     isLeadOut: active.get(pool.lead) !== true || absenceAt(absences.get(pool.lead), at) !== undefined,
     standInsChangeAt: leavesAt(pool.lead),
     members,
+    groups:
+      pool.groups.length === 0 ? undefined : { ids: pool.groups.map(({ id }) => id), members: groupMembersOf(pool) },
     hasEmptiedShift: onCall?.people.some((id) => layerOf(id) !== undefined && !members.some((each) => each.id === id)),
     changesAt,
     after,
@@ -196,6 +199,11 @@ export function teamAt(facts: Facts, at: Instant): Team {
       // The router adds the lead's stand-ins to a copy of this team.
       const { standIns, hasDelegates, standInsChangeAt } = this;
       return { ...teamAt({ ...facts, isDaytimeOnly: true }, at), standIns, hasDelegates, standInsChangeAt };
+    },
+    without(leavers) {
+      const { standIns, hasDelegates, standInsChangeAt } = this;
+      const smaller = { ...pool, members: pool.members.filter(({ id }) => !leavers.includes(id)) };
+      return { ...teamAt({ ...facts, pool: smaller }, at), standIns, hasDelegates, standInsChangeAt };
     },
     later: memoize((then: Instant) => teamAt(facts, then)),
   };

@@ -1,22 +1,29 @@
 import { isTimeUp } from '../../base/ledger/time-left';
 import type { AccountId } from '../../base/shared/brand';
 import { UnavailableError } from '../../base/shared/errors';
-import { inChunks, inParallel } from '../../base/shared/parallel';
+import { alongside, inChunks, inParallel } from '../../base/shared/parallel';
 import type { Workers } from '../core/choose/team';
 import { compareJobs, decideJobs, type RouterStep } from '../core/step';
 import { set, setSearch } from '../core/transition';
 import { checkDelegates } from './delegate-access';
+import type { GroupChecks } from './group-checks';
 import type { StoredJob } from './jobs';
 import type { RouterRun } from './run';
 
 /**
  * Chooses a person for each job that has a `match`, the most urgent first, and counts each choice toward the loads that
  * the next one sees. Asking Jira who may see a work item costs 3 points per person, so Baton chooses first, checks only
- * the chosen person, and chooses again if they have no access. No assignment is saved here.
+ * the chosen person, and chooses again if they have no access, or have left the pool's groups. No assignment is saved
+ * here.
  */
 
 /** A decided job, with the workers whose load it changes. */
 export type StoredStep = StoredJob & RouterStep;
+
+export type PlanningRun = RouterRun & { readonly groupChecks: GroupChecks };
+
+/** Enough for a pool's list of members to be refreshed. */
+const REFRESH_MS = 15_000;
 
 /** One denied access check changes all later choices, so only a few choices are checked at a time. */
 const CHECKED_AT_ONCE = 10;
@@ -25,7 +32,7 @@ const CHECKED_AT_ONCE = 10;
  * If time runs out, the remaining choices are left out. Jobs that need no choice sort first, and are always planned.
  */
 export async function planSteps(
-  run: RouterRun,
+  run: PlanningRun,
   jobs: readonly StoredJob[],
   initialWorkers: Workers,
 ): Promise<readonly StoredStep[]> {
@@ -35,8 +42,9 @@ export async function planSteps(
     const hasOnlyChoices = chunk.every(({ match }) => match !== undefined);
     const hasMadeChoice = planned.some(({ match }) => match !== undefined);
     if (hasMadeChoice && run.isLate() && hasOnlyChoices) break;
-    for (const step of await decideAndCheckAccess(run, chunk, workers)) {
+    for (const step of await decideAndCheckAccess(run, chunk.map(run.groupChecks.withoutLeavers), workers)) {
       planned.push(step);
+      run.groupChecks.noteUse(step);
       for (const [id, worker] of step.workers) workers.set(id, worker);
     }
   }
@@ -45,17 +53,19 @@ export async function planSteps(
 
 /** Decides the jobs until all checks pass. A check returns the very same job if it passes, or else a corrected one. */
 async function decideAndCheckAccess(
-  run: RouterRun,
+  run: PlanningRun,
   jobs: readonly StoredJob[],
   workers: Workers,
 ): Promise<readonly StoredStep[]> {
   const steps = decideJobs(jobs, workers);
-  const checkedJobs = await inParallel(CHECKED_AT_ONCE, [...jobs.entries()], async ([index, job]) => {
+  const results = await inParallel(CHECKED_AT_ONCE, [...jobs.entries()], async ([index, job]) => {
     const step = steps[index];
-    const checkedJob = await checkChosenPerson(run, job, step);
+    if (step !== undefined && asksLeadTooSoon(run, step)) return awaitRefresh(run, job);
+    const checkedJob = await alongside(checkChosenPerson(run, job, step), step && run.groupChecks.check(step));
     if (checkedJob !== job) return checkedJob;
     return checkDelegates(run, job, (step ?? job).transition);
   });
+  const checkedJobs = results.map(run.groupChecks.withoutLeavers);
   const haveAllPassed = checkedJobs.every((job, index) => job === jobs[index]);
   if (haveAllPassed) return steps;
   // Denied access is stored with the work item, so the next run can resume from here.
@@ -65,6 +75,18 @@ async function decideAndCheckAccess(
 
 /** The job's changes so far are still stored, but no person is chosen for it. */
 const withoutChoice = (job: StoredJob): StoredJob => ({ ...job, match: undefined });
+
+/** If someone has just turned out to have left, someone else may have joined. On-call work can't wait to find out. */
+function asksLeadTooSoon({ groupChecks }: PlanningRun, step: StoredStep): boolean {
+  const { match, stored, transition } = step;
+  if (match === undefined || match.rule.strategy === 'on-call' || stored.state.postponed !== undefined) return false;
+  return groupChecks.awaitsRefresh(step) && transition.events.some(({ type }) => type === 'assignment.escalated');
+}
+
+const awaitRefresh = ({ at }: RouterRun, job: StoredJob): StoredJob => ({
+  ...withoutChoice(job),
+  transition: set(job.transition, { postponed: { since: at, until: at + REFRESH_MS } }),
+});
 
 /** The person whom the step adds to an unanswered on-call question, or else the person whom it picks for the work. */
 function personChosenIn(step: RouterStep | undefined): AccountId | undefined {

@@ -5,6 +5,7 @@ import type { ClickedRow } from '../../base/ledger/submission';
 import { causedBy } from '../../base/ledger/tracing';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { ConflictError, describeError, UnreadableError } from '../../base/shared/errors';
+import { alongside } from '../../base/shared/parallel';
 import { NEVER } from '../../base/time/instant';
 import { peopleCountedFor } from '../core/assignment';
 import type { HolderChecks } from '../core/review';
@@ -16,9 +17,10 @@ import { loadWorkers, type StoredWorker } from '../store/workers';
 import { bundleAsks } from './bundle-asks';
 import type { AssignmentCommands, CheckedClicks } from './commands';
 import { commitSteps } from './commit';
+import { type GroupChecks, openGroupChecks } from './group-checks';
 import { checkHolders } from './holders';
 import { prepareJobs, type StoredJob } from './jobs';
-import { planSteps, type StoredStep } from './plan';
+import { type PlanningRun, planSteps, type StoredStep } from './plan';
 import { queueRelaysOfSteps } from './relays';
 import { openRun, type RouterDeps, type RouterRun } from './run';
 import { queueSecondLooks } from './second-looks';
@@ -84,8 +86,9 @@ export function createRouter(
     const { ids = [] } = request;
     const comparison = await prepareComparison(request);
     const committed: CommittedSteps = new Map();
+    const groupChecks = openGroupChecks(deps);
     try {
-      const nextRunAt = await holdLease(() => work(ids, comparison, committed));
+      const nextRunAt = await holdLease(() => work(ids, comparison, committed, groupChecks));
       await alarm.at(nextRunAt);
     } catch (error) {
       if (!(error instanceof ConflictError)) throw error;
@@ -95,6 +98,7 @@ export function createRouter(
       await queueRelaysOfSteps(deps, [...committed.values()], request.clicked);
       // Work that has just begun to wait is checked again after 5 and 15 minutes, in case a wake-up misses it.
       await queueSecondLooks(deps, [...committed.values()]);
+      await groupChecks.finish();
     }
     return ids.filter((id) => !committed.has(id));
   }
@@ -126,9 +130,14 @@ export function createRouter(
     ids: readonly string[],
     { reread, holderChecks }: Comparison,
     committed: CommittedSteps,
+    groupChecks: GroupChecks,
   ): Promise<Instant> {
     const opened = openRun(deps, holderChecks);
-    const run = { ...opened, isLate: () => opened.isLate() || deps.clock.now() >= opened.at + NEW_WORK_MS };
+    const run = {
+      ...opened,
+      groupChecks,
+      isLate: () => opened.isLate() || deps.clock.now() >= opened.at + NEW_WORK_MS,
+    };
     const sync = createSync(run);
     const due = await run.queries.listDue(run.at, run.at + LOOK_AHEAD_MS, MAX_PER_RUN);
     let remaining: ReadonlySet<string> = new Set([...ids, ...(await addMostUrgent(run, due.ids))]);
@@ -180,7 +189,7 @@ type Pass = { readonly ids: ReadonlySet<string>; readonly reread: Set<string>; r
  * Returns the IDs that need another pass: those that are still due, or weren't committed, as after a conflict.
  */
 async function runPass(
-  run: RouterRun,
+  run: PlanningRun,
   sync: Sync,
   { all: loaded, reads: workItemsReadForClicks }: CheckedClicks,
   { ids, reread, committed }: Pass,
@@ -209,11 +218,11 @@ async function runPass(
 
 /** Plans again if a step changes a worker who wasn't loaded, because writing that row would conflict in every run. */
 async function planWithWorkers(
-  run: RouterRun,
+  run: PlanningRun,
   jobs: readonly StoredJob[],
   people: ReadonlySet<AccountId>,
 ): Promise<{ planned: readonly StoredStep[]; workers: ReadonlyMap<AccountId, StoredWorker> }> {
-  const workers = await loadWorkers(run.store, [...people]);
+  const workers = await alongside(loadWorkers(run.store, [...people]), run.groupChecks.load(jobs));
   const planned = await planSteps(run, jobs, workers);
   const needed = new Set([...people, ...planned.flatMap((step) => [...step.workers.keys()])]);
   return needed.size === people.size ? { planned, workers } : planWithWorkers(run, jobs, needed);

@@ -40,6 +40,7 @@ export type RouterDeps = FreshFactsDeps &
       | 'assign'
       | 'setProperty'
       | 'mayBrowse'
+      | 'fetchUserGroups'
     >;
     subjects: Pick<Subjects, 'diagnose'>;
     quota: Pick<Quota, 'loadLastPause' | 'loadRoom' | 'spend'>;

@@ -19,6 +19,7 @@ import { type ListToRead, openListsOf, REVIEW_PAGE, readPage } from '../store/li
 import type { AssignmentQueries, ReviewScope, StoredAssignment } from '../store/store';
 import { type RoutingTask, routingTask } from '../store/tasks';
 import { loadWorkers } from '../store/workers';
+import { makeRefreshesDue } from './group-checks';
 import { createLongReviews, REVIEW_TRIES, triesAfter } from './long-reviews';
 import { queueRelays } from './relays';
 import type { Router } from './router';
@@ -35,7 +36,7 @@ import { findPoolsAffectedByAbsence, findPoolsToWake, type LeadDeps } from './wa
 type Deps = SpaceSearchDeps &
   LeadDeps &
   Pick<Ports, 'queue' | 'log'> & {
-    pools: Pick<Pools, 'loadAll' | 'list' | 'refresh'>;
+    pools: Pick<Pools, 'loadAll' | 'list' | 'refresh' | 'isResized'>;
     tables: Pick<Tables, 'loadSpace' | 'loadSpaces' | 'loadVersion' | 'refresh'>;
     queries: Pick<AssignmentQueries, 'listIds' | 'listRestingIds' | 'loadHeldWork' | 'loadMany'>;
     router: Router;
@@ -94,6 +95,7 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
   /** The first page has the most urgent work, so it waits neither for the lane nor for the site's share. */
   async function reviewLists(lane: LaneName, lists: readonly ListToRead[]): Promise<void> {
     const { ids, reads, rest } = await readPage(store, lists);
+    if (ids.length > 0 && lane === 'waiting') await makeRefreshesDue(deps);
     if (ids.length > 0) await pushPaced(reviewsOf(ids, reads));
     await longReviews.add(lane, rest);
   }
@@ -173,9 +175,10 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
     if (ids.length > 0) await pushPaced(reviewsOf(ids, READ_FROM_JIRA));
   }
 
-  async function refresh({ scope }: TaskOf<'refresh-routing'>): Promise<void> {
+  async function refresh({ scope, ifResized }: TaskOf<'refresh-routing'>): Promise<void> {
     if (scope.space !== undefined) await tables.refresh(scope.space);
     if (scope.pool === undefined) return;
+    if (ifResized && !(await pools.isResized(scope.pool))) return;
     const hasPoolChanged = await pools.refresh(scope.pool);
     if (hasPoolChanged) await pushPaced([{ type: 'review-routing', scope }]);
   }

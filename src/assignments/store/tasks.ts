@@ -47,7 +47,12 @@ const routing = z.discriminatedUnion('type', [
   /** Searches Jira for offered work that has left the routed spaces. */
   z.object({ type: z.literal('search-moved') }),
   /** Updates what Baton has copied from Jira about a space, or about a pool's groups. */
-  z.object({ type: z.literal('refresh-routing'), scope: z.object({ pool: maybeText, space: maybeText }) }),
+  z.object({
+    type: z.literal('refresh-routing'),
+    scope: z.object({ pool: maybeText, space: maybeText }),
+    /** The pool's groups are counted first, and read only if their size has changed. */
+    ifResized: z.optional(z.boolean()),
+  }),
 ]);
 
 export type RoutingTask = z.output<typeof routing>;

@@ -15,7 +15,8 @@ import { asRecord } from '../shared/parse';
  * - An assignment's fields and assignee: Events, commands, new rules, the hourly search, and the daily comparison.
  * - The approvals that a work item waits for: Each change of the approval, every read of the work item, and accepting
  *   an offer.
- * - Members of a pool: Daily, Refresh members, and when a command shows that someone has left.
+ * - Members of a pool: Daily, Refresh members, and when a command shows that someone has left. After an hour while the
+ *   pool is in use, as `assignments/router/group-checks.ts` explains.
  * - Who can be assigned in a space, and browse it: After a week for a yes, and a day for a no. For holders, the daily
  *   comparison, at two calls for each person and space.
  * - Keys of spaces, and IDs in start conditions and of SLA fields: Each save, and daily.

@@ -37,6 +37,7 @@ export const team = (more: Partial<Team> = {}, at = NOW): Team => ({
   rotation: () => [],
   nextDay: (_, from) => from + 24 * HOUR_MS,
   inDaytime: () => team(more, at),
+  without: (people) => team({ ...more, members: more.members?.filter(({ id }) => !people.includes(id)) ?? [] }, at),
   later: (then) => team({ ...more, changesAt: NEVER }, then),
   ...more,
 });

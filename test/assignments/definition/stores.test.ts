@@ -22,6 +22,7 @@ async function givenPool() {
   const site = { group: [ADA], key: 'SHOP', asked: [] as AccountId[], throttled: '' };
   const jira = {
     fetchGroupMembers: async () => site.group,
+    countGroupMembers: async () => site.group.length,
     fetchProject: async () => ({ ...FIRST_SAVE.project, key: site.key }),
     fetchStatuses: async () => [],
     fetchPriorities: async () => [],

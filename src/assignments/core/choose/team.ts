@@ -25,6 +25,8 @@ export type Team = {
     /** The rule never asks them, so waiting for them is pointless. */
     readonly isSpared?: boolean;
   })[];
+  /** Set if the pool has Jira groups: their IDs, and the members who are in the pool only through them. */
+  readonly groups?: { readonly ids: readonly string[]; readonly members: ReadonlySet<AccountId> };
   /** The schedule has someone on call who has left the pool. */
   readonly hasEmptiedShift?: boolean;
   /** When the next shift begins or the next absence ends. */
@@ -46,6 +48,8 @@ export type Team = {
   rotation(): readonly AccountId[];
   /** The same pool for work that must wake no one: people are on call only in their working hours, or else by day. */
   inDaytime(): Team;
+  /** The same pool once these people have left it. */
+  without(people: readonly AccountId[]): Team;
   /** The same pool at a later instant. */
   later(at: Instant): Team;
 };

@@ -23,8 +23,8 @@ export const memberRequest = (groupId: string, startAt: number, maxResults: numb
   getJira(['group', 'member'], { groupId, includeInactiveUsers: 'true', startAt, maxResults });
 
 export function jiraGroups(calls: ProductCalls) {
-  async function fetchMemberPage(groupId: string, startAt: number) {
-    const body = await calls.asAppIfFound(memberRequest(groupId, startAt, PAGE_SIZE));
+  async function fetchMemberPage(groupId: string, startAt: number, size = PAGE_SIZE) {
+    const body = await calls.asAppIfFound(memberRequest(groupId, startAt, size));
     return readOrThrow(memberPage, body ?? { values: [] }, 'jira group members');
   }
 
@@ -40,14 +40,17 @@ export function jiraGroups(calls: ProductCalls) {
       }
     },
 
+    /** Counts like `fetchGroupMembers`, for the price of one member. */
+    countGroupMembers: async (groupId: string): Promise<number> => (await fetchMemberPage(groupId, 0, 1)).total,
+
     /** Tells a deleted group from an empty one. */
     hasGroup: async (groupId: string): Promise<boolean> =>
       (await calls.asAppIfFound(getJira(['group', 'member'], { groupId, maxResults: 1 }))) !== undefined,
 
     /** Returns the ids of a person's groups. Confluence uses the same ids. */
-    async fetchUserGroups(accountId: AccountId): Promise<readonly string[]> {
+    async fetchUserGroups(accountId: AccountId, timeoutMs?: number): Promise<readonly string[]> {
       if (isFormer(accountId)) return [];
-      const body = await calls.asApp(getJira(['user', 'groups'], { accountId }));
+      const body = await calls.asApp({ ...getJira(['user', 'groups'], { accountId }), timeoutMs });
       return readOrThrow(readableEntries(z.object({ groupId: z.string() })), body, 'jira groups of a user').map(
         ({ groupId }) => groupId,
       );

@@ -116,6 +116,7 @@ const CALLS: readonly [name: string, route: string, as: 'app' | 'person', ask: A
   ['addLabel', 'PUT /rest/api/3/issue/{issueIdOrKey}', 'app', (jira) => jira.addLabel('10001', 'approved')],
   ['removeLabel', 'PUT /rest/api/3/issue/{issueIdOrKey}', 'app', (jira) => jira.removeLabel('10001', 'approved')],
   ['fetchGroupMembers', 'GET /rest/api/3/group/member', 'app', (jira) => jira.fetchGroupMembers(RELEASE_MANAGERS, 10)],
+  ['countGroupMembers', 'GET /rest/api/3/group/member', 'app', (jira) => jira.countGroupMembers(RELEASE_MANAGERS)],
   ['hasGroup', 'GET /rest/api/3/group/member', 'app', (jira) => jira.hasGroup(RELEASE_MANAGERS)],
   [
     'fetchRoleActors',
