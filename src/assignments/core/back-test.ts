@@ -1,11 +1,13 @@
 import type { AccountId, Instant } from '../../base/shared/brand';
-import { chooseIn, coveringTeamFor } from './choose/choose';
+import type { Assignment } from '../schema/assignment-schema';
 import type { Match } from './choose/match';
+import { type Resolution, resolve } from './choose/resolve';
 import { IDLE, type Team, type Workers, withTurn, withWork } from './choose/team';
 import type { RoutingObstacle } from './codes';
-import { obstacleOf } from './waiting/waiting';
+import { NO_ROSTER } from './reconsider';
+import { begin } from './transition';
 
-/** A back-test shows who would have gotten past work items under a set of rules. It simulates the router in memory. */
+/** A back-test shows who would have gotten past work items under a set of rules. It makes the router's choices in memory. */
 
 export type PastItem = {
   readonly id: string;
@@ -52,16 +54,11 @@ export function replay(
     heldItems.add({ id: item.id, by: outcome.to, until: at + item.openMs });
   }
 
-  function choose({ id, parent = '' }: PastItem, { rule, demand }: Match, at: Instant): ReplayedChoice {
-    const team = teamAt(rule.pool, at);
-    if (team === undefined) return { obstacle: 'no-members' };
-    const parentHolder = rule.prefer.includes('parent') ? outcomes.get(parent)?.to : undefined;
-    const assigneeRequest = { itemId: id, at, rule, workers, request: { ...demand, parentHolder } };
-    const inFirstPool = chooseIn(team, assigneeRequest);
-    const fallback = inFirstPool.turn || rule.fallbackPool === undefined ? undefined : teamAt(rule.fallbackPool, at);
-    const cover = coveringTeamFor(team, fallback, assigneeRequest);
-    const { turn } = cover === undefined ? inFirstPool : chooseIn(cover, assigneeRequest);
-    if (turn === undefined) return { obstacle: obstacleOf({}, inFirstPool.choice.candidates, rule.strategy) };
+  function choose(item: PastItem, match: Match, at: Instant): ReplayedChoice {
+    const teams = poolsIn(match).flatMap((pool) => teamAt(pool, at) ?? []);
+    const { next, turn } = resolveAsNewWork(item, match, { teams, workers, at });
+    const phase = next.search?.phase;
+    if (turn === undefined) return { obstacle: phase?.type === 'waiting' ? phase.obstacle : 'no-members' };
     workers.set(turn.person, withTurn(workers.get(turn.person) ?? IDLE, turn));
     return { to: turn.person };
   }
@@ -91,4 +88,29 @@ export function replay(
 
   for (let at = nextChangeAfter(Number.NEGATIVE_INFINITY); pending.size > 0; at = nextChangeAfter(at)) advanceTo(at);
   return outcomes;
+}
+
+/** The router's own choice for a work item that has just arrived. The chosen person gets it without being asked. */
+function resolveAsNewWork(
+  { id, parent, createdAt }: PastItem,
+  { index, rule, demand }: Match,
+  { teams, workers, at }: { teams: readonly Team[]; workers: Workers; at: Instant },
+): Resolution {
+  const arrived: Assignment = {
+    item: { id, key: id, title: '', space: '', createdAt, updatedAt: createdAt, progress: 'to-do' },
+    siteUrl: '',
+    search: { cause: 'created', since: createdAt, phase: { type: 'due' } },
+    asked: [],
+    asks: [],
+    counted: [],
+  };
+  return resolve(begin(arrived, { at, sequence: 1 }), {
+    ...NO_ROSTER,
+    teams: new Map(teams.map((team) => [team.id, team])),
+    workers,
+    table: 0,
+    index,
+    rule: { ...rule, mode: 'automatic', needsAcceptance: false },
+    demand: { ...demand, parent: rule.prefer.includes('parent') ? parent : undefined },
+  });
 }

@@ -1,9 +1,11 @@
 import { isAboutToEnd, isTimeUp } from '../../base/ledger/time-left';
 import { type Answer, answered, refused } from '../../base/shared/answer';
-import { type Instant, toAccountId } from '../../base/shared/brand';
+import { type AccountId, type Instant, toAccountId } from '../../base/shared/brand';
 import { PermanentError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
+import { NEVER } from '../../base/time/instant';
 import type { FoundWorkItem, Project } from '../../clients/atlassian/jira/routing';
+import { type Absence, KEEP_ENDED_MS } from '../../site/people/core/absence';
 import { withApprovals } from '../../site/subjects/core/approval-fact';
 import { idOf } from '../../site/subjects/reading/field-value';
 import { workItemHistory } from '../../site/subjects/reading/work-item-history';
@@ -45,6 +47,7 @@ export async function runBackTest(
   deps: SettingsDeps,
   project: Project,
   { rules, statusMap }: TableDraft,
+  viewer: AccountId,
 ): Promise<Answer<BackTestView>> {
   const { clock } = deps;
   const [space, found] = await Promise.all([
@@ -64,13 +67,15 @@ export async function runBackTest(
   const items = matched.flat();
   if (items.length === 0 && found.length > 0) return TOO_SLOW;
   const usedPools = [...new Set(items.flatMap(({ match }) => (match ? poolsIn(match) : [])))];
-  const stored = await inParallel(MAX_CONCURRENT, await deps.pools.loadMany(usedPools), async (pool) =>
-    toTestFacts(pool, await deps.schedules.loadRota(pool.id)),
+  const now = clock.now();
+  const shiftMs = shiftToWeekBefore(items, now);
+  const stored = await inParallel(MAX_CONCURRENT, await deps.pools.loadMany(usedPools), (pool) =>
+    loadTestFacts(deps, pool, viewer, shiftMs),
   );
   const { teams, isIncomplete } = await buildPreviewTeams(deps, stored, space.key);
 
   // If the function is about to end, the replay gets no more teams, so that it ends quickly.
-  const outcomes = replay(inWeekBefore(items, clock.now()), (pool, at) =>
+  const outcomes = replay(inWeekBefore(items, now), (pool, at) =>
     isAboutToEnd(clock) ? undefined : teams.get(pool)?.(at),
   );
   if (isAboutToEnd(clock)) return TOO_SLOW;
@@ -83,7 +88,40 @@ export async function runBackTest(
       obstacle: obstacle && (OBSTACLES[obstacle] ?? 'Nobody can take it'),
     };
   });
-  return answered({ ...summarize(results, rules), isIncomplete });
+  const hasOldWork = items.some(({ match, createdAt }) => match !== undefined && createdAt < now - KEEP_ENDED_MS);
+  const unknownAbsences = [
+    ...(stored.some(({ hidesAbsences }) => hidesAbsences) ? (['private'] as const) : []),
+    ...(hasOldWork ? (['forgotten'] as const) : []),
+  ];
+  return answered({ ...summarize(results, rules), unknownAbsences, isIncomplete });
+}
+
+/**
+ * The pool's facts, with its absences moved by `shiftMs` as the work items are. The result of a test reveals who was
+ * away, so it gets only the absences that the viewer may see.
+ */
+async function loadTestFacts(
+  { schedules, delegations, routingRights }: SettingsDeps,
+  pool: Pool,
+  viewer: AccountId,
+  shiftMs: number,
+): Promise<StoredFacts & { readonly hidesAbsences: boolean }> {
+  const members = pool.members.map(({ id }) => id);
+  const [rota, allAbsences, visible] = await Promise.all([
+    schedules.loadRota(pool.id),
+    delegations.loadAbsences(members, pool.id),
+    routingRights.listMembersWithVisibleAbsences(viewer, pool),
+  ]);
+  const moved = ({ from, until }: Absence): Absence => ({
+    from: from + shiftMs,
+    until: Math.min(NEVER, until + shiftMs),
+  });
+  const absences = [...allAbsences].filter(([id]) => visible.has(id)).map(([id, own]) => [id, own.map(moved)] as const);
+  return {
+    ...toTestFacts(pool, rota),
+    absences: new Map(absences),
+    hidesAbsences: members.some((id) => !visible.has(id)),
+  };
 }
 
 /**
@@ -91,9 +129,13 @@ export async function runBackTest(
  * falls in the week before `end`. Returns them oldest first.
  */
 export function inWeekBefore(newestFirst: readonly PastItem[], end: Instant): readonly PastItem[] {
-  const ageMs = end - Math.min(...newestFirst.map(({ createdAt }) => createdAt));
-  const shiftMs = Math.floor(ageMs / WEEK_MS) * WEEK_MS;
+  const shiftMs = shiftToWeekBefore(newestFirst, end);
   return newestFirst.toReversed().map((item) => ({ ...item, createdAt: item.createdAt + shiftMs }));
+}
+
+function shiftToWeekBefore(items: readonly PastItem[], end: Instant): number {
+  const ageMs = end - Math.min(...items.map(({ createdAt }) => createdAt));
+  return Math.floor(ageMs / WEEK_MS) * WEEK_MS;
 }
 
 /** Searches as the viewer, so that Jira leaves out what they may not see. Undefined if they can't browse the space. */
@@ -163,7 +205,7 @@ function matchAtRoutingTime(
   };
 }
 
-/** Leaves out absences. They say nothing about the rules, and the result would reveal them to the space's admins. */
+/** The pool as if its members had always been in it, and were never away. */
 export function toTestFacts(stored: Pool, rota: Rota | undefined): StoredFacts {
   // Working time is computed once per calendar object, so let people with the same hours share one object.
   const calendars = new Map(stored.people.map(({ hours }) => [JSON.stringify(hours), hours]));
@@ -172,7 +214,10 @@ export function toTestFacts(stored: Pool, rota: Rota | undefined): StoredFacts {
   return { pool: { ...stored, people, members }, rota, absences: new Map() };
 }
 
-function summarize(results: readonly BackTestItem[], rules: readonly RoutingRule[]): BackTestView {
+function summarize(
+  results: readonly BackTestItem[],
+  rules: readonly RoutingRule[],
+): Omit<BackTestView, 'unknownAbsences'> {
   const count = (property: keyof BackTestItem, value: string | number): number =>
     results.filter((each) => each[property] === value).length;
   const ids = new Set(results.flatMap(({ before, after }) => [before ?? [], after ?? []].flat()));

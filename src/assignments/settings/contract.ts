@@ -95,6 +95,8 @@ export type BackTestView = {
   changes: readonly BackTestItem[];
   /** Work items per rule, by index. */
   matches: readonly number[];
+  /** Why the test may name a person who was away: the viewer may not see that, or it was too long ago. */
+  unknownAbsences: readonly ('private' | 'forgotten')[];
   /** The time ran out, so the result may name people who can't be assigned in the space. */
   isIncomplete?: true;
 };

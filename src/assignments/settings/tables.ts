@@ -284,10 +284,10 @@ export function createTableCalls(deps: SettingsDeps) {
       access: 'shared',
       input: draftInput,
       limits,
-      run: asSpaceAdmin(async (space, input): Promise<Answer<BackTestView>> => {
+      run: asSpaceAdmin(async (space, input, caller): Promise<Answer<BackTestView>> => {
         if (space.isHidden) return HIDDEN;
         const table = await checkTable(space, input.table);
-        return table.ok ? runBackTest(deps, space, table.value) : refusedFor(table.error);
+        return table.ok ? runBackTest(deps, space, table.value, caller.accountId) : refusedFor(table.error);
       }),
     }),
   };

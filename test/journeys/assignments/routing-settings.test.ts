@@ -4,7 +4,7 @@ import { accountId } from '../../../sandbox/world/world';
 import type { BackTestView } from '../../../src/app/contract';
 import type { RoutingWarning } from '../../../src/assignments/schema/table-schema';
 import { type Checkout, openCheckout } from '../../support/checkout';
-import { accepted } from '../../support/story';
+import { accepted, PEOPLE, RELEASES, TEAM } from '../../support/story';
 
 const space = 'SHOP';
 const ADA = accountId('ada');
@@ -237,6 +237,22 @@ describe('a back-test', () => {
     shop.sandbox.jira.restrict('SHOP-2', { users: [ADA, APP_ACCOUNT.accountId] }, ADA);
     expect(await test('ada', {})).toMatchObject({ tested: 2, changes: [{ key: 'SHOP-2' }] });
     expect(await test('priya', {})).toMatchObject({ tested: 1, changes: [], matches: [1] });
+  });
+
+  it('reveals no absence to a space admin who may not see it, and says so', async () => {
+    const pool = await addPool('ben');
+    const present = await test('priya', { pool });
+    const ben = { team: TEAM, channel: RELEASES, user: PEOPLE.ben.slack };
+    await shop.sandbox.slack.command({ ...ben, command: '/baton', text: 'away for 14 days' });
+    await shop.settle(1);
+    await shop.createItem(ADA, { summary: 'Wrong VAT' });
+
+    const [hidden, visible] = [await test('priya', { pool }), await test('ada', { pool })];
+
+    expect(present.unknownAbsences).toContain('private');
+    expect(hidden.changes).toContainEqual(expect.objectContaining({ key: 'SHOP-3', after: accountId('ben') }));
+    expect(visible.changes).toContainEqual(expect.objectContaining({ key: 'SHOP-3', obstacle: expect.any(String) }));
+    expect(visible.unknownAbsences).not.toContain('private');
   });
 
   it('covers the latest 200 work items, respects capacity, and changes nothing', async () => {

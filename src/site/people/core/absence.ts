@@ -10,7 +10,7 @@ import { type DelegationRule, MAX_RULES, overlaps } from './delegation';
 export type Absence = { readonly from: Instant; readonly until: Instant };
 
 /** Ended absences are kept this long, because routing needs to know who has recently returned. */
-const KEEP_ENDED_MS = 30 * 86_400_000;
+export const KEEP_ENDED_MS = 30 * 86_400_000;
 
 /** A person who delegates only some definitions is still at work. */
 const isAbsence = ({ definitions }: DelegationRule): boolean => definitions === 'all';

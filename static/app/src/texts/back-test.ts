@@ -7,6 +7,11 @@ export const backTestTexts = {
   faulty: 'Fix the problems in your rules first',
   editRules: 'Edit rules',
   unchecked: 'Baton ran out of time to check who can be assigned in this space. Work goes only to those who can.',
+  unknownAbsences: {
+    private: 'You can’t see every member’s absences, so the test may give work to someone who was away.',
+    forgotten: 'Baton forgets an absence after 30 days, so older work items may go to someone who was away.',
+  },
+  withoutAbsences: 'This test assumes that nobody is away.',
   noItems: 'No work items to test with',
   noItemsHint: 'Create a few in this space, then come back.',
   unchanged: 'Nothing would change',

@@ -51,6 +51,11 @@ function TestResult({ result, table, rules }: ResultProps): ReactElement {
       {changes.length > 0 && held > 0 ? <p>{texts.held(held, tested)}.</p> : null}
       <p className="secondary">{texts.harmless[rules]}</p>
       {result.isIncomplete ? <p className="secondary">{texts.unchecked}</p> : null}
+      {result.unknownAbsences.map((cause) => (
+        <p key={cause} className="secondary">
+          {texts.unknownAbsences[cause]}
+        </p>
+      ))}
       <div className={styles.columns}>
         <section aria-label={texts.perPerson}>
           <h3>{texts.perPerson}</h3>

@@ -95,6 +95,7 @@ function Shares({
         ))}
       </ul>
       {people.length > MAX_LISTED && <p className="secondary">{texts.others(people.length - MAX_LISTED)}</p>}
+      <p className="secondary">{backTestTexts.withoutAbsences}</p>
       {isIncomplete && <p className="secondary">{backTestTexts.unchecked}</p>}
       {waiting.length > 0 && <Waiting waiting={waiting} />}
     </>
