@@ -226,9 +226,22 @@ export function holderAndNominee(assignment: Assignment): readonly AccountId[] {
 
 /** Whether the stored loads count the work item for exactly the people who should have it in theirs. */
 export function isLoadCurrent(assignment: Assignment): boolean {
+  if (hasOutdatedShadowLoad(assignment)) return false;
   const { counted } = assignment;
   const expected = peopleCountedFor(assignment);
   return expected.length === counted.length && expected.every((id) => counted.includes(id));
+}
+
+/**
+ * A choice of shadow mode counts while the work would take capacity, and has no real assignee. The one whom the live
+ * rule would have replaced isn't real, unless they start the work.
+ */
+export function hasOutdatedShadowLoad(assignment: Assignment): boolean {
+  const { shadowLoad, holder, search, closed, postponed } = assignment;
+  if (shadowLoad === undefined) return false;
+  if (closed !== undefined || postponed?.isHidden || isStopped(assignment) || waitsForOthers(assignment)) return true;
+  const hasRealAssignee = holder !== undefined && (holder.id !== shadowLoad.replaces || isStarted(assignment));
+  return hasRealAssignee || search !== undefined;
 }
 
 /** Larger than any instant, so that priority counts first. */

@@ -22,6 +22,7 @@ export type KeptOfAssignment = {
   search: KeptOfSearch;
   routing: KeptOfRouting;
   unstarted: 'status';
+  shadowLoad: 'person replaces';
   escalation: 'round to because departure';
   attention: KeptOfBrief | 'reprioritizedAt resumedAt warned handled';
   write: 'status since replaces retryAt obstacle isFound correlation';

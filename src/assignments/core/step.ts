@@ -1,8 +1,9 @@
 import type { AccountId } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import type { Assignment } from '../schema/assignment-schema';
-import { peopleCountedFor, queueRankOf } from './assignment';
+import { hasOutdatedShadowLoad, peopleCountedFor, queueRankOf } from './assignment';
 import type { Resolution } from './choose/resolve';
+import { type ShadowChoice, withoutShadowChoice, withShadowChoice } from './choose/shadow-load';
 import { IDLE, type Workers, withDecline, withTurn, withWork } from './choose/team';
 import { conclude, NO_ROSTER, type RoutingJob } from './reconsider';
 import { type AssignmentTransition, set } from './transition';
@@ -39,7 +40,8 @@ function stageOf({ match, transition }: RoutingJob): number {
 export function decideJobs<J extends RoutingJob>(jobs: readonly J[], before: Workers): readonly (J & RouterStep)[] {
   const workers = new Map(before);
   return jobs.map((job) => {
-    const step = countDeclines(updateLoads(conclude(job, workers), workers), job);
+    const { shadowChoice, ...resolution } = conclude(job, workers);
+    const step = countDeclines(updateShadowLoads(updateLoads(resolution, workers), shadowChoice, workers), job);
     for (const [id, worker] of step.workers) workers.set(id, worker);
     if (job.roster === NO_ROSTER) return { ...job, ...step };
     // Repeats any unanswered on-call offers.
@@ -57,6 +59,22 @@ function updateLoads({ turn, ...transition }: Resolution, all: Workers): RouterS
   if (turn !== undefined)
     workers.set(turn.person, withTurn(workers.get(turn.person) ?? all.get(turn.person) ?? IDLE, turn));
   return { transition: changed.length === 0 ? transition : set(transition, { counted: toCount }), workers };
+}
+
+/** Counts a new choice of shadow mode, and ends the count of one that is replaced or outdated. */
+function updateShadowLoads(step: RouterStep, choice: ShadowChoice | undefined, all: Workers): RouterStep {
+  const { next, at } = step.transition;
+  if (choice === undefined && !hasOutdatedShadowLoad(next)) return step;
+  const workers = new Map(step.workers);
+  const workerOf = (id: AccountId) => workers.get(id) ?? all.get(id) ?? IDLE;
+  const former = next.shadowLoad?.person;
+  if (former !== undefined) workers.set(former, withoutShadowChoice(workerOf(former), next.item.id));
+  const counted = set(step.transition, { shadowLoad: choice && { person: choice.person, replaces: next.holder?.id } });
+  // Some work takes no capacity from the start, such as work that arrives waiting for a customer.
+  if (choice === undefined || hasOutdatedShadowLoad(counted.next))
+    return { transition: set(counted, { shadowLoad: undefined }), workers };
+  workers.set(choice.person, withShadowChoice(workerOf(choice.person), next.item.id, choice, at));
+  return { transition: counted, workers };
 }
 
 /** A declined offer leaves the person's load, but counts as a turn until their next working day. */

@@ -229,6 +229,8 @@ function deferred({ ruleName, table, until, approvals }: EventOf<'deferred'>): s
 }
 
 function resolved({ occasions, outcome, to, why, isBackup, poolName }: EventOf<'resolved'>): TextWithPeople {
+  if (outcome === 'shadow' && to === undefined)
+    return [`In shadow mode, the work item would have waited in ${poolName}`];
   if (outcome === 'waiting' || why === undefined) return [`No member of ${poolName} could take the work item`];
   const verbs = {
     offered: 'Baton offered the work item to ',

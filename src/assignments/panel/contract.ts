@@ -21,6 +21,8 @@ export type { Phrase, QuotedReason };
 export type Explanation = {
   /** Omitted if no member could take the work item. */
   chosen?: string;
+  /** The choice was only recorded, so nothing is offered, and nothing waits. */
+  isShadow?: true;
   summary: Phrase;
   /**
    * Sorted best first. `note` is a text such as "3 of 10 open" or "Not available". For work that waits, the notes are

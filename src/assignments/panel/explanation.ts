@@ -35,6 +35,7 @@ type Reader = { readonly id: AccountId; readonly isInCharge: boolean };
 export function toExplanation(resolved: AssignmentResolvedEvent, reader: Reader): Explanation {
   return {
     chosen: resolved.to,
+    isShadow: resolved.outcome === 'shadow' || undefined,
     summary: [
       ...waitedText(resolved.waited),
       ...changeIn(resolved),
@@ -65,12 +66,28 @@ const occasionText = (occasion: SearchOccasion, { endedShift }: AssignmentResolv
 const changeIn = ({ change }: AssignmentResolvedEvent): Phrase =>
   change === undefined ? [] : phrase`${changeText(change, { showsValues: true })} on ${{ at: change.at }}. `;
 
-function summaryOf({ outcome, to, why, isBackup, ruleName, poolName }: AssignmentResolvedEvent): Phrase {
+function summaryOf(resolved: AssignmentResolvedEvent): Phrase {
+  const { outcome, to, why, isBackup, ruleName, poolName } = resolved;
   const rule = `The rule “${ruleName}” ${outcome === 'shadow' ? 'would choose' : 'chose'} ${poolName}`;
+  if (outcome === 'shadow' && to === undefined) return [`${rule}. `, ...shadowWaitText(resolved)];
   if (to === undefined || why === undefined) return [`${rule}, but no member could take it.`];
   if (why === 'assignee') return phrase`This work is urgent, so Baton first asked its assignee, ${{ person: to }}.`;
   if (why === 'named') return phrase`${{ person: to }} was chosen by name.`;
   return phrase`${rule}, and ${{ person: to }} ${outcome === 'shadow' ? 'would be' : 'was'} next because ${choiceReasonTexts(why, isBackup).past}.`;
+}
+
+const PASSING_EXCLUSIONS: readonly (CandidateExclusion | undefined)[] = [
+  'away',
+  'not-available',
+  'off-shift',
+  'at-capacity',
+];
+
+function shadowWaitText({ candidates, until }: AssignmentResolvedEvent): Phrase {
+  const couldBeTakenLater = candidates.some(([, , , exclusion]) => PASSING_EXCLUSIONS.includes(exclusion));
+  if (!couldBeTakenLater) return ['No member could take the work, so Baton would ask the lead.'];
+  if (until === undefined) return ['The work would wait, because everyone was busy or not available.'];
+  return phrase`The work would wait for the next shift, which begins on ${{ at: until }}.`;
 }
 
 function noteOn(

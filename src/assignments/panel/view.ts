@@ -67,7 +67,7 @@ const EVENT_DELAY_MS = 15_000;
 
 const SHADOW: Summary = {
   headline: ['No assignee'],
-  details: [['Routing was in shadow mode, so Baton only recorded its choice.']],
+  details: [['Routing was in shadow mode, so Baton only recorded what it would do.']],
 };
 
 export function toView(state: Assignment, context: ViewContext): AssignmentView {

@@ -94,8 +94,9 @@ function personChosenIn(step: RouterStep | undefined): AccountId | undefined {
   const newlyPaged = events.filter((event) => event.type === 'assignment.paged').find(({ isFirst }) => isFirst);
   if (newlyPaged !== undefined) return newlyPaged.to;
   const choice = events.findLast((event) => event.type === 'assignment.resolved');
-  // Shadow mode only records its choice, so that person is shown nothing.
-  return choice?.outcome === 'shadow' ? undefined : choice?.to;
+  // Shadow mode shows its person nothing, so it spends points only where a security level may change the choice.
+  const isUnrestricted = step?.transition.next.item.security === undefined;
+  return choice?.outcome === 'shadow' && isUnrestricted ? undefined : choice?.to;
 }
 
 async function checkChosenPerson(run: RouterRun, job: StoredJob, step: RouterStep | undefined): Promise<StoredJob> {

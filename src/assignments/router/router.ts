@@ -249,6 +249,8 @@ async function loadReadable(
 function workersNeededBy({ transition: { next }, roster }: StoredJob): readonly AccountId[] {
   const members = [...roster.teams.values()].flatMap((team) => team.members.map(({ id }) => id));
   const pagedLead = next.search?.paging && next.escalation?.to;
-  const others = [next.search?.to, next.item.assignee, pagedLead].filter((id) => id !== undefined);
+  const others = [next.search?.to, next.item.assignee, next.shadowLoad?.person, pagedLead].filter(
+    (id) => id !== undefined,
+  );
   return [...members, ...others, ...next.counted, ...peopleCountedFor(next)];
 }

@@ -273,6 +273,11 @@ const holding = {
   targets: z.optional(z.array(z.nullable(account))),
   /** People whose load includes this work item. */
   counted: z.array(account),
+  /**
+   * Shadow mode counts the work item as load of the `person` whom it chose. `replaces` was the holder then. The router
+   * sets and clears it with that load.
+   */
+  shadowLoad: z.optional(z.object({ person: account, replaces: maybeAccount })),
 };
 
 /**

@@ -58,6 +58,7 @@ export const assignmentEvent = z.discriminatedUnion('type', [
     occasions: z.optional(z.array(z.enum(OCCASIONS))),
     /** The details of the occasion `shift-end`. Missing if they were never recorded. */
     endedShift: z.optional(z.object({ who: account, at: instant })),
+    /** When the offer or suggestion ends. In shadow mode, the next shift, if the work would wait for that. */
     until: z.optional(instant),
     table: z.number(),
     rule: z.number(),

@@ -23,6 +23,8 @@ export const worker = z.object({
   ),
   /** When they last got work on each topic, such as `component:<name>`, for rules that prefer familiar people. */
   topics: z.record(z.string(), z.number()),
+  /** What shadow mode chose them for: until when each work item counts, and the topics. No live rule reads this. */
+  shadow: z.optional(z.object({ work: z.record(z.string(), z.number()), topics: z.record(z.string(), z.number()) })),
   /** When an on-call question was last repeated to them, and when the next repeat is due. */
   beat: z.optional(z.object({ at: z.number(), nextAt: z.number() })),
 });

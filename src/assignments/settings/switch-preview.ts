@@ -104,7 +104,7 @@ async function loadShadowChoices(
 ): Promise<readonly ShadowChoice[]> {
   const audit = createAudit({ store });
   const stored = await createAssignmentQueries(store).loadMany(items.map(({ id }) => assignmentId(id)));
-  const choices = await inParallel(MAX_CONCURRENT, stored, async ({ id, state: { explainedAt, item } }) => {
+  const choices = await inParallel(MAX_CONCURRENT, stored, async ({ id, state: { explainedAt, item, matched } }) => {
     if (explainedAt === undefined) return [];
     const { data: event } = assignmentEvent.safeParse((await audit.read(id, [explainedAt])).get(explainedAt)?.event);
     if (event?.type !== 'assignment.resolved' || event.outcome !== 'shadow') return [];
@@ -115,7 +115,9 @@ async function loadShadowChoices(
       chosen: event.to,
       assignee: item.assignee,
     };
-    return target.kind === 'space' || event.pool === target.id ? [choice] : [];
+    // If a fallback pool covered, the choice also belongs to the rule's own pool.
+    const pools = [event.pool, event.occasions?.includes('cover') ? matched?.pool : undefined];
+    return target.kind === 'space' || pools.includes(target.id) ? [choice] : [];
   });
   return choices.flat();
 }

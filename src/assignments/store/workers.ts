@@ -5,7 +5,7 @@ import type { AccountId } from '../../base/shared/brand';
 import { readOrThrow } from '../../base/shared/parse';
 import { type Worker, worker } from '../schema/worker-schema';
 
-const row = z.object({ version: z.number(), data: z.object({ v: z.literal(1), worker }) });
+const row = z.object({ version: z.number(), data: z.object({ v: z.literal([1, 2]), worker }) });
 
 export type StoredWorker = Worker & { readonly version: number };
 
@@ -28,11 +28,11 @@ export async function loadWorkers(
 /** Replaces the row that has this version. */
 export const toWorkerWrite = (
   id: AccountId,
-  { open, declined, turns, topics, beat }: Worker,
+  { open, declined, turns, topics, shadow, beat }: Worker,
   version: number,
 ): EntityWrite => ({
   entity: 'worker',
   key: keyPart(id),
-  value: { version: version + 1, data: { v: 1, worker: { open, declined, turns, topics, beat } } },
+  value: { version: version + 1, data: { v: 2, worker: { open, declined, turns, topics, shadow, beat } } },
   ifVersion: version,
 });

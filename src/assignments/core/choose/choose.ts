@@ -4,7 +4,7 @@ import type { RoutingRule } from '../../schema/table-schema';
 import { chooseCandidate, type RoutingChoice, type RoutingRequest } from './route';
 import { candidatesOf, nextTurnAt, type Team, type Turn, type Workers } from './team';
 
-/** A work item that needs a person. Both the router and the back-test use this to choose one. */
+/** A work item that needs a person. */
 export type AssigneeRequest = {
   readonly itemId: string;
   readonly at: Instant;
@@ -25,17 +25,20 @@ export const widensBeyondOnCall = (
   { rule, isHandOver }: Pick<AssigneeRequest, 'rule' | 'isHandOver'>,
 ): boolean => rule.strategy === 'on-call' && (isHandOver === true || team.id !== rule.pool);
 
-/** Chooses a member, and returns the turn that this uses up. Turns are counted per `queue`: shadow mode has its own. */
-export function chooseIn(team: Team, work: AssigneeRequest, queue = team.id): Selection {
+/** Chooses a member, and returns the turn that this uses up. */
+export function chooseIn(team: Team, work: AssigneeRequest): Selection {
   const { itemId, at, rule, workers } = work;
-  const candidates = candidatesOf(team, workers, itemId, queue);
+  const candidates = candidatesOf(team, workers, itemId);
   const request = { ...work.request, strategy: rule.strategy, keepsCapacity: rule.keepsCapacity };
   const byRule = chooseCandidate(request, candidates, at);
   const mayWiden = byRule.chosen === undefined && widensBeyondOnCall(team, work);
   const choice = mayWiden ? chooseCandidate({ ...request, strategy: 'least-loaded' }, candidates, at) : byRule;
   if (choice.chosen === undefined) return { choice };
   const { id: person, lap, headStart } = choice.chosen;
-  return { choice, turn: { person, queue, at: nextTurnAt(candidates, at), lap, headStart, topics: request.topics } };
+  return {
+    choice,
+    turn: { person, queue: team.id, at: nextTurnAt(candidates, at), lap, headStart, topics: request.topics },
+  };
 }
 
 /**

@@ -35,6 +35,8 @@ import { firstPoolBehind } from './either-pool';
 import { haveSameLeads, leadsIn } from './lead';
 import type { Match } from './match';
 import type { RoutingChoice } from './route';
+import { resolveInShadow } from './shadow';
+import type { ShadowChoice } from './shadow-load';
 import { watchShift } from './shift';
 import { memberWith, type Team, type Turn } from './team';
 
@@ -47,7 +49,7 @@ import { memberWith, type Team, type Turn } from './team';
  * first pool covers in the same way for a fallback pool in which no one can take the work.
  */
 
-export type Resolution = AssignmentTransition & { readonly turn?: Turn };
+export type Resolution = AssignmentTransition & { readonly turn?: Turn; readonly shadowChoice?: ShadowChoice };
 
 type ChosenCandidate = NonNullable<RoutingChoice['chosen']>;
 
@@ -71,7 +73,7 @@ export function resolve(transition: AssignmentTransition, context: ChoiceContext
     isPassedOn: isPassedOn(search),
   };
 
-  if (modeOf(attempt) === 'shadow') return chooseInShadow(transition, attempt);
+  if (modeOf(attempt) === 'shadow') return resolveInShadow(transition, attempt, resolve);
   if (keepsAssignee(transition, attempt)) return leaveAssignee(transition, context);
   const routed = storeRouting(transition, attempt);
   if (search.to !== undefined) return askNamed(routed, attempt, search.to);
@@ -185,20 +187,6 @@ function storeRouting(transition: AssignmentTransition, attempt: SearchAttempt):
     cause: search.cause === 'created' && holder !== undefined ? 'take-back' : search.cause,
     phase: isSameRule ? search.phase : { type: 'due' },
   });
-}
-
-/** Shadow mode is a dry run: it records whom the rule would choose, and asks no one. */
-function chooseInShadow(transition: AssignmentTransition, attempt: SearchAttempt): Resolution {
-  const { choice, turn } = chooseIn(attempt.team, assigneeRequestOf(transition, attempt), `shadow:${attempt.team.id}`);
-  const explained = emitResolved(pauseForShadow(transition, attempt), attempt, choice, { outcome: 'shadow' });
-  return { ...explained, turn: turn && { ...turn, topics: undefined } };
-}
-
-/** For work that was already being routed, stores the rule that paused it. For new work, just ends the search. */
-function pauseForShadow(transition: AssignmentTransition, { table, index, rule }: SearchAttempt): AssignmentTransition {
-  const { routing, holder } = transition.next;
-  if (routing === undefined || holder !== undefined) return endSearchKeepingHolder(transition);
-  return withdraw(set(transition, { routing: { ...routing, table, rule: index, ruleName: rule.name } }), 'shadow');
 }
 
 function askNamed(transition: AssignmentTransition, attempt: SearchAttempt, id: AccountId): Resolution {

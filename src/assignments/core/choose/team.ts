@@ -81,10 +81,10 @@ export const IDLE: Worker = { open: [], turns: {}, topics: {} };
 const KEPT_TOPICS = 50;
 
 /** The members with their load, not counting the work item in question. */
-export function candidatesOf(team: Team, workers: Workers, itemId: string, queue = team.id): readonly Candidate[] {
+export function candidatesOf(team: Team, workers: Workers, itemId: string): readonly Candidate[] {
   return team.members.map((member) => {
     const { open, declined, turns, topics } = workers.get(member.id) ?? IDLE;
-    const { at: turnAt = 0, lap, headStart } = turns[queue] ?? {};
+    const { at: turnAt = 0, lap, headStart } = turns[team.id] ?? {};
     // A decline counts like open work, unless it is for this work item, or for one that they now have anyway.
     const declinedUntil =
       declined && Object.entries(declined).flatMap(([id, until]) => (id === itemId || open.includes(id) ? [] : until));

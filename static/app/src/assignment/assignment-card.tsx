@@ -77,7 +77,7 @@ export function AssignmentCard({ view, names, isNext }: Props): ReactElement {
         ))}
         {explanation && (
           <button type="button" className="link" aria-expanded={isExplained} onClick={toggleExplanation}>
-            {explanation.chosen === undefined ? texts.whyWaiting : texts.why(people.nameOf(explanation.chosen))}
+            {questionOf(explanation, people)}
           </button>
         )}
       </div>
@@ -96,6 +96,11 @@ export function AssignmentCard({ view, names, isNext }: Props): ReactElement {
 function ActionOutcome({ mutation }: { mutation: AssignmentMutation }): ReactElement {
   const notice = mutation.data?.ok ? mutation.data.value.notice : undefined;
   return notice === undefined ? <Outcome change={mutation} what={texts.failed} /> : <Refusal reason={notice} />;
+}
+
+function questionOf({ chosen, isShadow }: Explanation, people: PeopleNames): string {
+  if (chosen !== undefined) return texts.why(people.nameOf(chosen));
+  return isShadow ? texts.whatInShadow : texts.whyWaiting;
 }
 
 function toneOf({ isSearching, holder }: AssignmentView): Tone {

@@ -26,6 +26,7 @@ export const assignmentTexts = {
   failed: 'Couldn’t change the assignment',
   why: (name: string) => `Why ${name}?`,
   whyWaiting: 'Why is it waiting?',
+  whatInShadow: 'What would Baton do?',
   atThatTime: 'The pool at that time:',
   now: (pool: string) => `${pool} now:`,
   reasonsFailed: 'Couldn’t load today’s reasons. Close this explanation, and open it again.',
