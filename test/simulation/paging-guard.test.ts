@@ -9,7 +9,11 @@ import type { Opening } from './paging/openings';
 const restingAfterReassignment: Tamper = (call) =>
   call.body.includes('"cause":"asked"') ? rewritten('"state":"unanswered"', '"state":"quiet"')(call) : call.send();
 
-const DEFECTS: readonly { name: string; sign: RegExp; tamper: Tamper; steps: Opening['steps'] }[] = [
+/** The audit log doesn't say that the work was for the person on call. */
+const loggingAsOrdinaryWork: Tamper = (call) =>
+  call.body.includes('"audit"') ? forgetting('"isOnCall":true', '"wasOnCall":true')(call) : call.send();
+
+const DEFECTS: readonly (Opening & { name: string; sign: RegExp; tamper: Tamper })[] = [
   {
     name: 'stops paging after a reassignment',
     sign: /silence: urgent work has no yes, and no one is asked/,
@@ -28,8 +32,15 @@ const DEFECTS: readonly { name: string; sign: RegExp; tamper: Tamper; steps: Ope
     tamper: forgetting('"yes":{', '"former":{'),
     steps: ['accepts'],
   },
+  {
+    name: 'times an incident in working hours',
+    sign: /figures: Platform: total: toAccept.medianSeconds is 1, not \d{3}/,
+    tamper: loggingAsOrdinaryWork,
+    steps: ['names a colleague', 3, 'accepts'],
+    plan: { start: 'Saturday night' },
+  },
 ];
 
-it.for(DEFECTS)('catches an app that $name', ({ sign, tamper, steps }) =>
-  expectCaught(sign, 1, (seed) => judgeNights(seed, { app: tampered(handlers, tamper), scenario: { steps } })),
+it.for(DEFECTS)('catches an app that $name', ({ sign, tamper, steps, plan }) =>
+  expectCaught(sign, 1, (seed) => judgeNights(seed, { app: tampered(handlers, tamper), scenario: { steps, plan } })),
 );

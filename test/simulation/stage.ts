@@ -5,6 +5,7 @@ import { withListedRequests } from './burst-plans';
 import { createWorld, TEAMS } from './cast';
 import { type ClickResponse, createClickResponses } from './click-responses';
 import { withEditedPage } from './edit-plans';
+import { createJiraLog, type JiraLog, watchJira } from './figures/jira-log';
 import { withObserverAccess } from './observer';
 import type { Plan } from './plan';
 import { createPlans, inChannels, withDetails, withWaiting } from './plans';
@@ -55,6 +56,7 @@ export type Stage = {
   readonly shortages: readonly Shortage[];
   /** The pauses that Baton has stored because the quota was empty. */
   readonly pauses: readonly Pause[];
+  readonly jiraLog: JiraLog;
   readonly sandbox: Sandbox;
   now(): number;
   /** Starts an operation, and resolves when it has reached its first call to the host or has finished. */
@@ -161,8 +163,9 @@ export async function openStage({
   const listeners: WriteListener[] = [];
   let released: Run | undefined;
   const responses = createClickResponses(seed, () => released?.operation);
+  const jiraLog = createJiraLog();
   async function open(): Promise<Sandbox> {
-    const opened = await createSandbox(options);
+    const opened = watchJira(await createSandbox(options), jiraLog);
     opened.setDurations(REAL_DURATIONS);
     return withStoreListener(withObserverAccess(responses.watch(opened)), async (request, isWrite) => {
       quota.afterStoreCall(sandbox, request, released?.operation);
@@ -252,6 +255,7 @@ export async function openStage({
     responses: responses.all,
     pauses: quota.pauses,
     shortages: quota.shortages,
+    jiraLog,
     get sandbox() {
       return sandbox;
     },

@@ -49,6 +49,7 @@ import { isDue, type Records, recordsIn } from './records';
 import { repeatably } from './repeatable';
 import { withWorkEnding } from './routing/ending';
 import { addWorkToStory, gatherWork, isRepeatedQuestion, type WorkEvidence } from './routing/evidence';
+import { checkFigures } from './routing/figures';
 import { jiraPromises, recordPromises } from './routing/promises/agreement';
 import { choicePromises } from './routing/promises/choices';
 import { handPromises } from './routing/promises/hands';
@@ -210,6 +211,7 @@ async function playAndCheck(
     ...orderPromises(evidence),
     ...(await listPromises(evidence)),
     ...invocationPromises(evidence),
+    ...(await checkFigures(day, leftOpen, { seed: stage.seed, app })),
   ];
   if (!isEnough(broken)) broken.push(...(await verdictsAtRest(day)));
   if (isEnough(broken)) return stoppedEarly(broken);

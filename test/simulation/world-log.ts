@@ -25,6 +25,8 @@ export type Timeline<T> = {
   set(at: number, value: T): void;
   at(at: number): T;
   between(from: number, to: number): T[];
+  /** The times at which it was set. */
+  changes(): number[];
 };
 
 export function createTimeline<T>(first: T): Timeline<T> {
@@ -34,6 +36,7 @@ export function createTimeline<T>(first: T): Timeline<T> {
     set: (at, value) => void all.push({ from: at, value }),
     at: (at) => all[before(at) - 1]?.value ?? first,
     between: (from, to) => all.slice(Math.max(0, before(from) - 1), before(to)).map(({ value }) => value),
+    changes: () => all.slice(1).map(({ from }) => from),
   };
 }
 

@@ -2,6 +2,8 @@ import type { AssignmentAction } from '../../../src/app/contract';
 import { HOUR_MS } from '../../../src/base/shared/durations';
 import { account, slackUser } from '../../support/help-desk';
 import { TEAM } from '../../support/story';
+import type { Deed as LoggedDeed, Span } from '../figures/history';
+import type { JiraLog } from '../figures/jira-log';
 import type { PAGING_KINDS } from '../own-site-tally';
 import type { Random } from '../random';
 import type { Story } from '../story';
@@ -13,6 +15,8 @@ export type Night = Site & {
   readonly random: Random;
   readonly log: Story;
   readonly absences: Absence[];
+  /** What the second computation of the figures goes by. */
+  readonly seen: { readonly jira: JiraLog; readonly deeds: LoggedDeed[]; readonly troubles: Span[] };
   count(kind: (typeof PAGING_KINDS)[number][0], times?: number): void;
 };
 

@@ -1,14 +1,16 @@
 import type { SandboxOptions } from '../../../sandbox/model';
 import { DAY_MS, HOUR_MS } from '../../../src/base/shared/durations';
 import { account } from '../../support/help-desk';
+import { createJiraLog, watchJira } from '../figures/jira-log';
 import { prepareOwnSite } from '../own-site';
 import { createDayRandom } from '../random';
-import { repeatably } from '../repeatable';
+import { repeatably, withSeed } from '../repeatable';
 import { createStory } from '../story';
 import type { Outcome } from '../telling/site';
 import { faultText } from '../weather';
 import { ACTIONS, type Action, type ActionName, type Night, sceneOf } from './actions';
 import { DOUBLED_TASKS, type Mishap, mishapOfEdit, mishapOfWait } from './faults';
+import { checkFigures, noteDeed } from './figures';
 import { BEFORE_CREATION, type Deed, isUrgent, needsYes, type Stretch, stretchAfter } from './incident';
 import { OPENINGS, type Opening } from './openings';
 import { checkAskedUntilYes, checkNoNeedlessPage, type Evidence } from './promises';
@@ -45,7 +47,9 @@ export const judgeNights = (seed: number, { app, scenario }: Options = {}): Prom
     for (const opening of openings) {
       const site = await openOnCallSite({ ...planNight(random), ...opening.plan }, { seed, app });
       const records = prepareOwnSite(site.sandbox);
-      const night = { ...site, random, count, absences: [], log: createStory(() => site.sandbox.clock.now()) };
+      const seen = { jira: createJiraLog(), deeds: [], troubles: [] };
+      watchJira(site.sandbox, seen.jira);
+      const night = { ...site, random, count, absences: [], seen, log: createStory(() => site.sandbox.clock.now()) };
       const outcome = await play(night, opening, scenario === undefined).finally(() => site.sandbox.close());
       const checked = records.addTo({ broken: outcome, tally: new Map() });
       broken.push(...checked.broken);
@@ -67,6 +71,8 @@ async function play(night: Night, opening: Opening, goesOn: boolean): Promise<re
   for (const [index, stretch] of stretches.entries())
     countStretch(night, evidence, stretch, stretches[index + 1]?.from ?? evidence.end);
   const broken = [...checkAskedUntilYes(evidence), ...checkNoNeedlessPage(evidence).slice(0, 1)];
+  // The days that pass for the summaries must not change the chances of the next night.
+  broken.push(...(await withSeed(evidence.end, () => checkFigures(night, incident.id))));
   return broken.length === 0 ? [] : [...broken, storyOf(night, evidence)];
 }
 
@@ -130,6 +136,7 @@ async function waitThroughFault(night: Night, incident: Incident): Promise<void>
   sandbox.faults.clear();
   const knownAt = sandbox.clock.now() + lagMs;
   incident.stretches.push(stretchAfter(latestOf(incident), {}, from, knownAt));
+  night.seen.troubles.push({ from, to: knownAt });
   await night.until(knownAt);
 }
 
@@ -154,6 +161,7 @@ async function act(
   sandbox.faults.add(fault ? [fault] : []);
   const deed = await action.run(scene, actor).finally(() => sandbox.faults.clear());
   if (deed === undefined) return;
+  noteDeed(night, name, actor, from, lagMs);
 
   const stretch = stretchAfter(before, deed, from, from + lagMs);
   incident.stretches.push(stretch);

@@ -48,13 +48,16 @@ export type Site = Awaited<ReturnType<typeof openOnCallSite>>;
 
 export async function openOnCallSite(plan: Plan, options: SandboxOptions) {
   const desk = await openHelpDesk({ ...options, agents: AGENTS, startAt: STARTS[plan.start] - SET_UP_MS });
-  const savePool = (name: string, members: readonly string[], hasHours: boolean) =>
-    desk.pool({
-      name,
-      people: members.map((member) => ({ id: account(member) })),
-      hours: hasHours ? OFFICE_HOURS : undefined,
-      summaries: 'off',
-    });
+  const savePool = (name: string, members: readonly string[], hasHours: boolean, id?: string) =>
+    desk.pool(
+      {
+        name,
+        people: members.map((member) => ({ id: account(member) })),
+        hours: hasHours ? OFFICE_HOURS : undefined,
+        summaries: id === undefined ? 'off' : undefined,
+      },
+      id,
+    );
   const pools = {
     Platform: await savePool('Platform', ROTATION, true),
     Support: await savePool('Support', SUPPORT, plan.supportHasHours),
@@ -79,7 +82,11 @@ export async function openOnCallSite(plan: Plan, options: SandboxOptions) {
   for (const name of [...AGENTS, LEAD]) accepted(await desk.call(name, 'quiet-hours/save', QUIET_HOURS));
   const api = await openApi(desk.story);
   await desk.until(STARTS[plan.start]);
-  return { ...desk, plan, pools, api };
+  async function turnOnSummaries(): Promise<void> {
+    await savePool('Platform', ROTATION, true, pools.Platform);
+    await savePool('Support', SUPPORT, plan.supportHasHours, pools.Support);
+  }
+  return { ...desk, plan, pools, api, turnOnSummaries };
 }
 
 const inBerlin = (at: number): Date => new Date(at + 3_600_000);

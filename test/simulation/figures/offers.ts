@@ -1,0 +1,252 @@
+import type { Fact } from './bounds';
+import {
+  contains,
+  type Deed,
+  deedsOf,
+  type History,
+  isSurely,
+  isTroubled,
+  LAG_MS,
+  overlaps,
+  type Question,
+  ruleNamed,
+  type Span,
+  timeOfChange,
+} from './history';
+import type { Shown } from './jira-log';
+
+/** The offers of one work item, and how each ended. Jira shows those with a deadline, and Slack those that paging adds. */
+
+export type Offer = {
+  readonly to: string;
+  readonly shown: Shown;
+  readonly made: Span;
+  readonly acceptBy: number;
+  /** The first value of the property without this offer. */
+  readonly next?: Shown;
+  readonly endedBy: number;
+  /** False if it may be an earlier offer that got more time, or was written twice. */
+  readonly isNew: boolean;
+};
+
+/** `ask` is the latest question to the person, and `offer` is set if that was still open. */
+type Answer = Fact & { readonly ask?: Offer | Question; readonly offer?: Offer };
+
+const keyOf = (shown?: Shown): string => [shown?.offeredTo, shown?.acceptBy, shown?.pool, shown?.rule].join();
+
+export function offersOf(history: History): readonly Offer[] {
+  const { shown, now } = history;
+  return shown.flatMap((each, index) => {
+    const { offeredTo: to, acceptBy = 0 } = each;
+    if (to === undefined || keyOf(shown[index - 1]) === keyOf(each)) return [];
+    const next = shown.slice(index).find((later) => keyOf(later) !== keyOf(each));
+    const firstInRow = shown.slice(0, index).findLastIndex(({ offeredTo }) => offeredTo !== to) + 1;
+    const first = Math.min(
+      firstInRow,
+      shown.findIndex((other) => keyOf(other) === keyOf(each)),
+    );
+    const made = { from: timeOfChange(history, first).from, to: each.at };
+    return [{ to, shown: each, made, acceptBy, next, endedBy: next?.at ?? now, isNew: first === index }];
+  });
+}
+
+const lifeOf = ({ made, endedBy }: Offer): Span => ({ from: made.from, to: endedBy });
+
+/** The questions that came without an offer in Jira. */
+function pagesOf(history: History): readonly Question[] {
+  const offers = offersOf(history);
+  return history.questions.filter(
+    ({ to, at }) => !offers.some((offer) => offer.to === to && offer.made.from <= at && at <= offer.endedBy + LAG_MS),
+  );
+}
+
+/** Paging widens in the rule's own pool. */
+function poolOfPage({ shown, setting, blindSpots }: History, at: number): Fact['pools'] {
+  if (blindSpots.some((span) => contains(span, at))) return undefined;
+  const pool = ruleNamed(setting, shown.findLast((each) => each.at <= at + LAG_MS)?.rule)?.pool;
+  return pool === undefined ? undefined : [pool];
+}
+
+function timeOfPage({ setting, createdAt }: History, at: number): Span {
+  const span = { from: at - LAG_MS, to: at };
+  return isTroubled(setting, span) || !setting.isAllInSlack ? { from: createdAt, to: at } : span;
+}
+
+const wasDisturbed = ({ deeds, setting }: History, span: Span): boolean =>
+  deeds.some((deed) => overlaps(deed, span)) || setting.changes.some((at) => contains(span, at));
+
+/** A person's first question is an offer. A later one is a repeat, unless something may have restarted the paging. */
+function offersByPaging(history: History): readonly Fact[] {
+  const offers = offersOf(history);
+  const pages = pagesOf(history);
+  return pages.flatMap(({ to, at }, index) => {
+    const earlier = [
+      ...pages.slice(0, index).flatMap((page) => (page.to === to ? [page.at] : [])),
+      ...offers.flatMap((offer) => (offer.to === to && offer.made.from <= at ? [offer.made.from] : [])),
+    ];
+    if (earlier.length > 0 && !wasDisturbed(history, { from: Math.max(...earlier), to: at })) return [];
+    return [{ isSure: earlier.length === 0, pools: poolOfPage(history, at), person: to, at: timeOfPage(history, at) }];
+  });
+}
+
+/** While on-call work has no offer in Jira, paging may have asked members where no one has looked. */
+function unseenPages({ shown, setting, now, questions }: History): readonly Fact[] {
+  if (setting.isAllInSlack) return [];
+  return shown.flatMap((each, index) => {
+    const rule = ruleNamed(setting, each.rule);
+    const pool = setting.pools.find(({ name }) => name === rule?.pool);
+    if (!rule?.isOnCall || pool === undefined || each.offeredTo !== undefined || each.state === 'closed') return [];
+    const at = { from: shown[index - 1]?.at ?? each.at, to: shown[index + 1]?.at ?? now };
+    return [...new Set([...pool.members, ...pool.formerMembers])]
+      .filter((person) => !questions.some((seen) => seen.to === person && contains({ ...at, from: each.at }, seen.at)))
+      .map((person) => ({ isSure: false, pools: [pool.name], person, at }));
+  });
+}
+
+const unseenOffers = ({ blindSpots }: History): readonly Fact[] => blindSpots.map((at) => ({ isSure: false, at }));
+
+export function offered(history: History): readonly Fact[] {
+  const lateYeses = accepted(history).filter(({ offer, at }) => offer === undefined || offer.acceptBy <= at.to);
+  return [
+    ...offersOf(history).map(({ isNew, shown, to, made }) => ({
+      isSure: isNew,
+      pools: [shown.pool],
+      person: to,
+      at: made,
+    })),
+    ...offersByPaging(history),
+    ...unseenPages(history),
+    ...unseenOffers(history),
+    // A yes after a missed offer counts as an offer of its own.
+    ...lateYeses.map((yes) => ({ ...yes, isSure: false })),
+  ];
+}
+
+/** Relates an answer to what its person had been asked. */
+function toAnswer(history: History, deed: Deed): Answer {
+  const { setting, createdAt } = history;
+  const last = offersOf(history).findLast(({ to, made }) => to === deed.by && made.to <= deed.from);
+  const pages = pagesOf(history).filter(({ to, at }) => to === deed.by && at <= deed.from && at > (last?.made.to ?? 0));
+  const [firstPage, lastPage] = [pages[0], pages.at(-1)];
+  const about = { isSure: false, person: deed.by, at: deed, ask: lastPage ?? last };
+  if (last !== undefined && deed.from < last.endedBy) {
+    const isOnCall = ruleNamed(setting, last.shown.rule)?.isOnCall;
+    return { ...about, offer: last, pools: [last.shown.pool], dated: last.made, since: last.made, isOnCall };
+  }
+  if (about.ask === undefined || !setting.isAllInSlack) {
+    const since = { from: createdAt, to: deed.to };
+    return { ...about, dated: since, since };
+  }
+
+  const pagePools = lastPage === undefined ? [] : poolOfPage(history, lastPage.at);
+  const from = last?.made.from ?? timeOfPage(history, firstPage?.at ?? 0).from;
+  const since = { from, to: lastPage?.at ?? last?.made.to ?? from };
+  const pools = pagePools && [...pagePools, ...(last === undefined ? [] : [last.shown.pool])];
+  const isOnCall = last === undefined || ruleNamed(setting, last.shown.rule)?.isOnCall || undefined;
+  return { ...about, pools, dated: since, since, isOnCall };
+}
+
+/** A question gets one answer. An answer without a question in sight counts only if one may have been missed. */
+function oncePerAsk(history: History, answers: readonly Answer[]): readonly Answer[] {
+  const unseen = [...unseenOffers(history), ...unseenPages(history)];
+  return answers.flatMap((answer) => {
+    const alike = answers.filter(({ ask, person }) => ask === answer.ask && person === answer.person);
+    const sure = alike.find(({ isSure }) => isSure);
+    if (sure === answer) return [answer];
+    const [first, ...others] = alike.filter((each) => each !== sure);
+    if (answer !== first) return [];
+
+    const at = { from: answer.at.from, to: Math.max(...[answer, ...others].map((each) => each.at.to)) };
+    const mayBeUnseen = unseen.some(
+      (offer) =>
+        (offer.person ?? answer.person) === answer.person &&
+        offer.at.from <= Math.max(...alike.map((each) => each.at.from)) &&
+        offer.at.to >= at.from,
+    );
+    if (!mayBeUnseen) return sure === undefined && answer.ask !== undefined ? [{ ...answer, at }] : [];
+    const since = { from: history.createdAt, to: at.to };
+    return [{ isSure: false, person: answer.person, at, dated: since, since }];
+  });
+}
+
+export function accepted(history: History): readonly Answer[] {
+  const deeds = deedsOf(history, 'accept');
+  const answers = deeds.map((deed, index) => {
+    const answer = toAnswer(history, deed);
+    const isFirstYes = !deeds.slice(0, index).some(({ by = deed.by }) => by === deed.by);
+    const isAsked = answer.offer !== undefined || (answer.ask !== undefined && isFirstYes);
+    if (isSurely(deed, 'accept')) return { ...answer, isSure: isAsked };
+    const writtenAt = answer.offer && timeOfWrittenYes(history, answer.offer, deed);
+    return writtenAt === undefined ? answer : { ...answer, isSure: true, at: { from: deed.from, to: writtenAt } };
+  });
+  return oncePerAsk(history, answers);
+}
+
+/** A click has counted if Baton then made its person the assignee, and nothing else explains that. */
+function timeOfWrittenYes({ written, deeds }: History, offer: Offer, click: Deed): number | undefined {
+  const write = written.find(({ at }) => at >= click.from);
+  const { next, shown, made } = offer;
+  const isHeldNext = next?.offeredTo === undefined && next?.rule === shown.rule && next?.pool === shown.pool;
+  if (write?.to !== offer.to || !isHeldNext || click.kinds.length > 1) return undefined;
+  const others = deeds.filter(({ from }) => from >= made.from && from <= write.at);
+  const isOnlyCause = others.every(({ by, kinds }) => by === offer.to && kinds.join() === 'accept');
+  return isOnlyCause && write.at <= offer.endedBy + LAG_MS ? write.at : undefined;
+}
+
+export function declined(history: History): readonly Answer[] {
+  const answers = deedsOf(history, 'decline').map((deed) => {
+    const answer = toAnswer(history, deed);
+    const { offer } = answer;
+    if (offer === undefined || !isSurely(deed, 'decline') || offer.acceptBy <= deed.to) return answer;
+    // After an earlier deed, the person may have been passing on work that was already theirs.
+    const isFirst = !history.deeds.some(({ from }) => from >= offer.made.from && from < deed.from);
+    return { ...answer, isSure: isFirst };
+  });
+  return oncePerAsk(history, answers);
+}
+
+type Ending = { readonly fact: Fact; readonly may: readonly ('missed' | 'moved')[] };
+
+/** How each offer ended that wasn't surely answered in time. */
+function endingsOf(history: History): readonly Ending[] {
+  const answers = [...accepted(history), ...declined(history)].filter(({ isSure }) => isSure);
+  return offersOf(history)
+    .filter((offer) => !answers.some((answer) => answer.offer === offer && answer.at.to < offer.acceptBy))
+    .map((offer) => {
+      const sure = sureEndingOf(history, offer);
+      const at = { from: offer.made.from, to: offer.endedBy };
+      const fact = { isSure: sure !== undefined, pools: [offer.shown.pool], person: offer.to, at, dated: offer.made };
+      if (sure !== undefined) return { fact, may: [sure] };
+      return { fact, may: offer.endedBy < offer.acceptBy ? ['moved'] : ['missed', 'moved'] };
+    });
+}
+
+function sureEndingOf(history: History, offer: Offer): 'missed' | 'moved' | undefined {
+  const { setting, deeds, id } = history;
+  const { to, next, shown, made, acceptBy } = offer;
+  const life = lifeOf(offer);
+  if (next === undefined || next.offeredTo === to || !offer.isNew || isTroubled(setting, life)) return undefined;
+  const [deed, ...others] = deeds.filter(({ from }) => from > made.to && from <= life.to);
+  const hasGoneAway = deed?.by === to && isSurely(deed, 'go away') && others.length === 0;
+  if (hasGoneAway && next.at < acceptBy) return 'moved';
+
+  const isLeftAlone = !wasDisturbed(history, { ...life, from: made.to + LAG_MS }) && deed === undefined;
+  if (!isLeftAlone || !setting.couldTake(to, shown.pool ?? '', id, life)) return undefined;
+  return endingByTime(history, offer, next);
+}
+
+/** Before the deadline, only the end of a shift explains why a colleague has the offer. */
+function endingByTime({ questions }: History, offer: Offer, next: Shown): 'missed' | 'moved' | undefined {
+  const { to, shown, made, acceptBy } = offer;
+  if (next.at < acceptBy) return next.offeredTo !== undefined && next.rule === shown.rule ? 'moved' : undefined;
+  const wasReached = questions.some((each) => each.to === to && contains({ ...made, to: made.to + LAG_MS }, each.at));
+  return wasReached ? 'missed' : undefined;
+}
+
+const endedAs = (history: History, outcome: 'missed' | 'moved'): readonly Fact[] => [
+  ...endingsOf(history).flatMap(({ fact, may }) => (may.includes(outcome) ? [fact] : [])),
+  ...unseenOffers(history),
+];
+
+export const missed = (history: History): readonly Fact[] => endedAs(history, 'missed');
+export const moved = (history: History): readonly Fact[] => endedAs(history, 'moved');
