@@ -16,7 +16,7 @@ const LAZY_SERVICES = {
   intake: async () => (await import('./events/intake')).createIntake,
   commands: async () => (await import('./router/commands')).createCommands,
   router: async () => (await import('./router/router')).createRouter,
-  upkeep: async () => (await import('./router/upkeep')).createRoutingUpkeep,
+  upkeep: async () => (await import('./router/reviews/upkeep')).createRoutingUpkeep,
   batches: async () => (await import('./unrouted/batches')).createBatches,
   metrics: async () => (await import('./team-load/metrics')).createMetrics,
 

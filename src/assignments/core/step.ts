@@ -3,7 +3,7 @@ import { DAY_MS } from '../../base/shared/durations';
 import type { Assignment } from '../schema/assignment-schema';
 import { hasOutdatedShadowLoad, peopleCountedFor, queueRankOf } from './assignment';
 import type { Resolution } from './choose/resolve';
-import { type ShadowChoice, withoutShadowChoice, withShadowChoice } from './choose/shadow-load';
+import { type ShadowPlacement, withoutShadowChoice, withShadowChoice } from './choose/shadow-load';
 import { IDLE, type Workers, withDecline, withTurn, withWork } from './choose/team';
 import { conclude, NO_ROSTER, type RoutingJob } from './reconsider';
 import { type AssignmentTransition, set } from './transition';
@@ -62,7 +62,7 @@ function updateLoads({ turn, ...transition }: Resolution, all: Workers): RouterS
 }
 
 /** Counts a new choice of shadow mode, and ends the count of one that is replaced or outdated. */
-function updateShadowLoads(step: RouterStep, choice: ShadowChoice | undefined, all: Workers): RouterStep {
+function updateShadowLoads(step: RouterStep, choice: ShadowPlacement | undefined, all: Workers): RouterStep {
   const { next, at } = step.transition;
   if (choice === undefined && !hasOutdatedShadowLoad(next)) return step;
   const workers = new Map(step.workers);

@@ -44,15 +44,26 @@ const WHY: Record<ChoiceReason, ReasonTexts> = {
   named: { you: 'you were chosen by name', they: 'they were chosen by name', past: 'they were chosen by name' },
 };
 
+const IN_ROTATION: ReasonTexts = {
+  you: 'you’re in the rotation',
+  they: 'they’re in the rotation',
+  past: 'they were in the rotation',
+};
+
 export const choiceReasonTexts = (why: ChoiceReason, isBackup: boolean | undefined): ReasonTexts =>
   isBackup ? { you: 'you’re the backup', they: 'they’re the backup', past: 'they were the backup' } : WHY[why];
 
 /** The reason for the choice that was made in this round. */
-export const choiceReasonTextsInRound = (
+export function choiceReasonTextsInRound(
   { asks }: Assignment,
   why: ChoiceReason,
   round: number | undefined,
-): ReasonTexts => choiceReasonTexts(why, asks.find((ask) => ask.round === round)?.isBackup);
+): ReasonTexts {
+  const { to, isBackup, isPage } = asks.find((ask) => ask.round === round) ?? {};
+  // Paging asks the rest of the rotation like backups. Only the schedule's backup got an offer of their own before.
+  const hadOfferAsBackup = asks.some((ask) => ask.to === to && ask.isBackup && !ask.isPage);
+  return isBackup && isPage && !hadOfferAsBackup ? IN_ROTATION : choiceReasonTexts(why, isBackup);
+}
 
 export const poolNameOf = ({ routing }: Assignment): string => routing?.poolName ?? 'the pool';
 

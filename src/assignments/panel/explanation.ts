@@ -70,7 +70,10 @@ function summaryOf(resolved: AssignmentResolvedEvent): Phrase {
   const { outcome, to, why, isBackup, ruleName, poolName } = resolved;
   const rule = `The rule “${ruleName}” ${outcome === 'shadow' ? 'would choose' : 'chose'} ${poolName}`;
   if (outcome === 'shadow' && to === undefined) return [`${rule}. `, ...shadowWaitText(resolved)];
-  if (to === undefined || why === undefined) return [`${rule}, but no member could take it.`];
+  if (to === undefined || why === undefined) {
+    const wasAnyoneAsked = resolved.candidates.some(([, , , exclusion]) => exclusion === 'asked');
+    return [`${rule}, but ${wasAnyoneAsked ? 'no member has accepted' : 'no member could take it'}.`];
+  }
   if (why === 'assignee') return phrase`This work is urgent, so Baton first asked its assignee, ${{ person: to }}.`;
   if (why === 'named') return phrase`${{ person: to }} was chosen by name.`;
   return phrase`${rule}, and ${{ person: to }} ${outcome === 'shadow' ? 'would be' : 'was'} next because ${choiceReasonTexts(why, isBackup).past}.`;

@@ -33,6 +33,7 @@ import {
   archivedText,
   assignObstacleText,
   departureText,
+  namesWhoWasAsked,
   newRoundText,
   obstacleText,
   poolNameOf,
@@ -175,7 +176,11 @@ function pagedLines(state: Assignment, { by }: AssignmentActor): readonly Phrase
   const leads = state.escalation === undefined ? [] : leadsOf(state.routing);
   const paged = [...new Set([...earlier, offerOf(state)?.to, ...leads])].filter((id) => id !== undefined);
   const unanswered = 'This work is urgent, and nobody has accepted yet.';
-  return [paged.length === 0 ? [unanswered] : phrase`${unanswered} Baton has paged ${namesOf(paged)}.`];
+  const phase = state.search?.phase;
+  const areNamedAbove = phase?.type === 'waiting' && namesWhoWasAsked(phase.obstacle, state);
+  return [
+    paged.length === 0 || areNamedAbove ? [unanswered] : phrase`${unanswered} Baton has paged ${namesOf(paged)}.`,
+  ];
 }
 
 function progressNotes(state: Assignment): readonly Phrase[] {

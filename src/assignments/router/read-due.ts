@@ -6,8 +6,8 @@ import { dependsOnFacts } from '../core/jira/change';
 import { poolPosition } from '../core/switches';
 import { dueTimesOf, followUpAt, isWatched, postponedUntil, startClockAt } from '../core/waiting/due';
 import type { AssignedItem, Assignment, HolderSearch } from '../schema/assignment-schema';
+import { FIRST_LOOK_SECONDS } from './reviews/second-looks';
 import type { RouterRun } from './run';
-import { FIRST_LOOK_SECONDS } from './second-looks';
 import { needsAssigneeWrite } from './write-assignee';
 
 /**

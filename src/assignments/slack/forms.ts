@@ -39,7 +39,7 @@ export type WorkForms = {
   ): Promise<ModalView>;
 };
 
-const SEEN_BY_NEXT = 'The next person and the lead get your reason. It also shows on the work item.';
+const SEEN_BY_NEXT = 'The next person gets your reason, and it shows on the work item.';
 const SEEN_BY_HOLDER = 'The current assignee sees your reason.';
 
 export function createWorkForms(deps: FormChoiceDeps & { access: Pick<SubjectAccess, 'fetchAccess'> }): WorkForms {

@@ -5,7 +5,7 @@ import { listToRead } from './list-reader';
 
 /**
  * A lane is a stored queue of lists of assignments that the router has to look at again, one page in each task (see
- * `router/long-reviews.ts`). There is one lane for each kind of review in `LANES`.
+ * `router/reviews/long-reviews.ts`). There is one lane for each kind of review in `LANES`.
  */
 
 const lane = z.object({

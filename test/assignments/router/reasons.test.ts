@@ -146,6 +146,11 @@ describe('a page', () => {
     await night.story.settle(11);
     expect(night.told('lea').at(-1)).toMatch(/Ana, who declined, and Bert, who hasn’t answered\. It asks Chloe next/);
 
+    expect(night.told('bert').at(-1)).toContain('Why you: you’re in the rotation');
+    expect(await whyOf(night, id)).toMatch(/chose Incidents, but no member has accepted\.$/);
+    expect(await panelOf(night, id)).not.toContain('Baton has paged');
+    expect(Object.keys(await night.notes(id, 'lea'))).toEqual(['ana', 'bert', 'chloe']);
+
     await night.act(id, 'bert', ACCEPT);
     expect(await whyOf(night, id)).toBe(
       'Nobody had accepted, so Baton also asked others in the rotation of Incidents, and bert accepted.',

@@ -36,7 +36,7 @@ import { haveSameLeads, leadsIn } from './lead';
 import type { Match } from './match';
 import type { RoutingChoice } from './route';
 import { resolveInShadow } from './shadow';
-import type { ShadowChoice } from './shadow-load';
+import type { ShadowPlacement } from './shadow-load';
 import { watchShift } from './shift';
 import { memberWith, type Team, type Turn } from './team';
 
@@ -49,7 +49,7 @@ import { memberWith, type Team, type Turn } from './team';
  * first pool covers in the same way for a fallback pool in which no one can take the work.
  */
 
-export type Resolution = AssignmentTransition & { readonly turn?: Turn; readonly shadowChoice?: ShadowChoice };
+export type Resolution = AssignmentTransition & { readonly turn?: Turn; readonly shadowChoice?: ShadowPlacement };
 
 type ChosenCandidate = NonNullable<RoutingChoice['chosen']>;
 

@@ -8,7 +8,7 @@ import { type Turn, type Workers, withTurn } from './team';
  */
 
 /** Counts toward the person's load in shadow mode, at most `until` then. */
-export type ShadowChoice = { readonly person: AccountId; readonly until: Instant; readonly turn?: Turn };
+export type ShadowPlacement = { readonly person: AccountId; readonly until: Instant; readonly turn?: Turn };
 
 /** Shadow mode's turns are stored among the real ones, under the pool's ID with this prefix. */
 const TURN_PREFIX = 'shadow:';
@@ -31,7 +31,12 @@ export function asSeenInShadow(workers: Workers, at: Instant): Workers {
 }
 
 /** Also drops the choices that no longer count at `at`. */
-export function withShadowChoice(worker: Worker, itemId: string, { until, turn }: ShadowChoice, at: Instant): Worker {
+export function withShadowChoice(
+  worker: Worker,
+  itemId: string,
+  { until, turn }: ShadowPlacement,
+  at: Instant,
+): Worker {
   const before = { ...worker, topics: worker.shadow?.topics ?? {} };
   const { turns, topics } = turn ? withTurn(before, { ...turn, queue: TURN_PREFIX + turn.queue }) : before;
   return { ...worker, turns, shadow: { work: { ...shadowWorkOf(worker, at), [itemId]: until }, topics } };

@@ -3,7 +3,7 @@ import { NEVER } from '../../../base/time/instant';
 import { type AssignmentTransition, emit, endSearchKeepingHolder, set, setSearch, withdraw } from '../transition';
 import type { ChoiceContext } from './attempt';
 import { asFallback } from './choose';
-import { asSeenInShadow, type ShadowChoice } from './shadow-load';
+import { asSeenInShadow, type ShadowPlacement } from './shadow-load';
 import { isShiftRunning, nextAtWork, type Team, type Turn } from './team';
 
 /** Shadow mode is a dry run. It makes the live choice, and keeps nothing of it but its explanation and its own load. */
@@ -14,7 +14,7 @@ export function resolveInShadow(
   transition: AssignmentTransition,
   context: ChoiceContext,
   resolveLive: Resolver,
-): AssignmentTransition & { readonly shadowChoice?: ShadowChoice } {
+): AssignmentTransition & { readonly shadowChoice?: ShadowPlacement } {
   // A wait that goes on isn't explained again, so the dry run begins with a search that is due.
   const dryRun = resolveLive(setSearch(transition, { phase: { type: 'due' } }), {
     ...context,

@@ -20,7 +20,7 @@ type Check = Omit<CheckView, 'state'> & {
 
 /**
  * Begins a check, which compares all open assignments with Jira, and reports how far it is. Its counts and the lists
- * that are still to do are stored in a "lane", which `router/long-reviews.ts` works through.
+ * that are still to do are stored in a "lane", which `router/reviews/long-reviews.ts` works through.
  */
 export function createProgress(deps: Pick<Ports, 'store' | 'clock'>) {
   const { store, clock } = deps;

@@ -62,6 +62,7 @@ export function PoolDetails({ isLoading, ...figures }: PoolFigures & { isLoading
         />
       </div>
       <footer className={`secondary ${styles.wide}`}>
+        {total.offers > total.accepted + total.missed ? <p>{texts.otherOffers}</p> : null}
         {heldUntil === undefined ? null : <p>{unroutedTexts.held(formatTime(heldUntil))}</p>}
         {spaces.some(({ isCut }) => isCut) ? <p>{texts.cut}</p> : null}
         {moreSpaces === 0 ? null : <p>{texts.moreSpaces(moreSpaces)}</p>}

@@ -144,7 +144,7 @@ export const dialogTexts = {
       back === undefined ? 'Not available' : `Not available, back on ${back}`,
     target: 'Offer it to',
     holderStays: 'The assignee stays until someone accepts.',
-    reasonReaders: 'The next person and the lead get your reason. It also shows on the work item.',
+    reasonReaders: 'The next person gets your reason, and it shows on the work item.',
     poolsFailed: 'Couldn’t load the other pools.',
     next: 'Next person in the pool',
     specific: 'A specific person',

@@ -31,7 +31,7 @@ export const ruleCardTexts = {
     open: 'Recorded choices',
     what: 'the recorded choices',
     about: (tested: number) =>
-      `Of the latest ${plural(tested, 'work item', '# work items')} that you can open. Nobody was asked.`,
+      `Of the latest ${plural(tested, 'work item', '# work items')} that you can open. Nobody was asked. The rule’s count also includes older work, and work from outside shadow mode.`,
     none: 'This rule recorded no choice for the latest work items that you can open.',
   },
   menu: (number: number) => `rule ${number}`,

@@ -87,6 +87,7 @@ export const switchesTexts = {
     chosen: 'Baton’s choice',
     assignee: 'Assignee in Jira',
     none: 'Nobody',
+    waits: 'Would have waited',
   },
 
   channel: {

@@ -99,6 +99,8 @@ export const teamLoadTexts = {
     moreSpaces: (count: number) =>
       `Unassigned work in ${plural(count, '# more space', '# more spaces')} isn’t counted.`,
     export: 'Export CSV',
+    otherOffers:
+      'The chart counts only accepted and missed offers. Others were declined, are open, moved on, or ended when a colleague accepted.',
     exportNote: 'Every figure, by day.',
     notExported: 'Couldn’t export the figures',
   },

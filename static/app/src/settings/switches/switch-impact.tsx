@@ -85,7 +85,10 @@ export function ShadowChoices({ choices }: Pick<SwitchPreview, 'choices'>): Reac
         keyOf={({ key }) => key}
         columns={[
           { title: texts.choices.item, cell: ({ key, title }) => `${key} ${title}` },
-          { title: texts.choices.chosen, cell: ({ chosen }) => nameOf(chosen) },
+          {
+            title: texts.choices.chosen,
+            cell: ({ chosen }) => (chosen === undefined ? texts.choices.waits : nameOf(chosen)),
+          },
           { title: texts.choices.assignee, cell: ({ assignee }) => nameOf(assignee) },
         ]}
       />

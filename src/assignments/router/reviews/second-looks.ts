@@ -1,8 +1,8 @@
-import type { Ports } from '../../base/ports';
-import { inChunks } from '../../base/shared/parallel';
-import type { RouterStep } from '../core/step';
-import type { StoredAssignment } from '../store/store';
-import { routingTask } from '../store/tasks';
+import type { Ports } from '../../../base/ports';
+import { inChunks } from '../../../base/shared/parallel';
+import type { RouterStep } from '../../core/step';
+import type { StoredAssignment } from '../../store/store';
+import { routingTask } from '../../store/tasks';
 
 type StoredStep = RouterStep & { readonly stored: StoredAssignment };
 

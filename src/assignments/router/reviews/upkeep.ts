@@ -1,29 +1,34 @@
-import { INDEX_LAG_SECONDS } from '../../base/ledger/alarm';
-import { queueKeptTask } from '../../base/ledger/background/kept-tasks';
-import { observeRefusal } from '../../base/ledger/observations';
-import type { Ports } from '../../base/ports';
-import { type AccountId, toAccountId } from '../../base/shared/brand';
-import { MAX_DELAY_SECONDS } from '../../base/shared/durations';
-import { describeError, PermanentError } from '../../base/shared/errors';
-import { inChunks } from '../../base/shared/parallel';
-import type { Jira } from '../../clients/atlassian/jira/jira';
-import { assignmentId } from '../core/assignment';
-import type { LaneName } from '../core/codes';
-import { urgentStateOf } from '../core/urgent/state';
-import type { Pools } from '../definition/pools';
-import { addPartnerPools } from '../definition/shared-work';
-import type { Tables } from '../definition/tables';
-import { createProgress } from '../events/reconcile/progress';
-import { createSearch, findMovedOffers, findStalledSearches, type SpaceSearchDeps } from '../events/reconcile/search';
-import { type ListToRead, openListsOf, REVIEW_PAGE, readPage } from '../store/list-reader';
-import type { AssignmentQueries, ReviewScope, StoredAssignment } from '../store/store';
-import { type RoutingTask, routingTask } from '../store/tasks';
-import { loadWorkers } from '../store/workers';
-import { makeRefreshesDue } from './group-checks';
+import { INDEX_LAG_SECONDS } from '../../../base/ledger/alarm';
+import { queueKeptTask } from '../../../base/ledger/background/kept-tasks';
+import { observeRefusal } from '../../../base/ledger/observations';
+import type { Ports } from '../../../base/ports';
+import { type AccountId, toAccountId } from '../../../base/shared/brand';
+import { MAX_DELAY_SECONDS } from '../../../base/shared/durations';
+import { describeError, PermanentError } from '../../../base/shared/errors';
+import { inChunks } from '../../../base/shared/parallel';
+import type { Jira } from '../../../clients/atlassian/jira/jira';
+import { assignmentId } from '../../core/assignment';
+import type { LaneName } from '../../core/codes';
+import { urgentStateOf } from '../../core/urgent/state';
+import type { Pools } from '../../definition/pools';
+import { addPartnerPools } from '../../definition/shared-work';
+import type { Tables } from '../../definition/tables';
+import { createProgress } from '../../events/reconcile/progress';
+import {
+  createSearch,
+  findMovedOffers,
+  findStalledSearches,
+  type SpaceSearchDeps,
+} from '../../events/reconcile/search';
+import { type ListToRead, openListsOf, REVIEW_PAGE, readPage } from '../../store/list-reader';
+import type { AssignmentQueries, ReviewScope, StoredAssignment } from '../../store/store';
+import { type RoutingTask, routingTask } from '../../store/tasks';
+import { loadWorkers } from '../../store/workers';
+import { makeRefreshesDue } from '../group-checks';
+import { queueRelays } from '../relays';
+import type { Router } from '../router';
+import { findPoolsAffectedByAbsence, findPoolsToWake, type LeadDeps } from '../waking';
 import { createLongReviews, REVIEW_TRIES, triesAfter } from './long-reviews';
-import { queueRelays } from './relays';
-import type { Router } from './router';
-import { findPoolsAffectedByAbsence, findPoolsToWake, type LeadDeps } from './waking';
 
 /**
  * Runs the queued tasks and the scheduled jobs of routing. Besides plain router runs, there are three kinds of work:

@@ -1,13 +1,13 @@
-import { retryOnConflict } from '../../base/ledger/document';
-import type { Ports } from '../../base/ports';
-import { MINUTE_MS } from '../../base/shared/durations';
-import { describeError, PermanentError } from '../../base/shared/errors';
-import { LANES, type LaneName } from '../core/codes';
-import { hasWork, laneDocument, type ReviewLane } from '../store/lanes';
-import { type ListToRead, readPage } from '../store/list-reader';
-import { createAssignmentQueries } from '../store/store';
-import { type RoutingTask, routingTask } from '../store/tasks';
-import type { Router, RunRequest } from './router';
+import { retryOnConflict } from '../../../base/ledger/document';
+import type { Ports } from '../../../base/ports';
+import { MINUTE_MS } from '../../../base/shared/durations';
+import { describeError, PermanentError } from '../../../base/shared/errors';
+import { LANES, type LaneName } from '../../core/codes';
+import { hasWork, laneDocument, type ReviewLane } from '../../store/lanes';
+import { type ListToRead, readPage } from '../../store/list-reader';
+import { createAssignmentQueries } from '../../store/store';
+import { type RoutingTask, routingTask } from '../../store/tasks';
+import type { Router, RunRequest } from '../router';
 
 /**
  * A review has the router look at assignments that aren't due, for example after a pool has changed. Long lists wait in
