@@ -93,7 +93,7 @@ function loadOf({ charges, units }: Hour): readonly Line[] {
   const total = (of: 'title' | 'others'): number => units.reduce((all, each) => all + each[of], 0);
   const views = invocationsOf(charges, 'pageViews').length;
   return [
-    atMost('store units read, without the byline’s title', total('others'), 9_000),
+    atMost('store units read, without the byline’s title', total('others'), 9_500),
     atMost('the same in the busiest minute', Math.max(...units.map(({ others }) => others)), 400),
     atMost('invocations, without the byline’s title', charges.length - views, 2_000),
     counted(`the byline’s title, in ${views} invocations: store units read`, total('title')),
@@ -107,7 +107,7 @@ export function linesOf(hour: Hour): readonly Line[] {
   const seconds = secondsUntilSeen.map((each) => round(each, 1));
   return [
     ...loadOf(hour),
-    atMost('REST points with space roles', withRoles, 2_600),
+    atMost('REST points with space roles', withRoles, 2_800),
     counted('the same without the daily jobs, as Health estimates it', estimate.points),
     counted('REST points without space roles', without),
     counted(

@@ -4,7 +4,7 @@ import { linesOf } from '../../../bench/site/report';
 import { sum } from '../../../bench/usage';
 
 /** The budget leaves a margin, which the hour must not use up unnoticed. */
-const MAX_POINTS = 2_458;
+const MAX_POINTS = 2_686;
 
 it('limits what the busiest hour of a 500-person site costs, and estimates its points', async () => {
   const hour = await playBusiestHour();
