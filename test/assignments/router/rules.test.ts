@@ -272,7 +272,7 @@ describe('waiting work', () => {
 
     await desk.report();
 
-    expect(desk.told('lea')).toEqual([expect.stringMatching(/^Assignee needed/)]);
+    expect(desk.told('lea')).toEqual([expect.stringMatching(/^Urgent · Assignee needed.*Nobody who is on call/)]);
   });
 
   it('is offered once an edit removes the skill that no member has', async () => {
