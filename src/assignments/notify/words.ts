@@ -68,7 +68,7 @@ export function choiceReasonTextsInRound(
 export const poolNameOf = ({ routing }: Assignment): string => routing?.poolName ?? 'the pool';
 
 /** Whether a member is on call, if the work item is waiting for one who is. */
-export const onCallOf = ({ search }: Assignment): 'nobody' | 'someone' | undefined =>
+const onCallOf = ({ search }: Assignment): 'nobody' | 'someone' | undefined =>
   search?.phase.type === 'waiting' ? search.phase.onCall : undefined;
 
 export const isEveryoneBusy = (obstacle: string | undefined, assignment: Assignment): boolean =>

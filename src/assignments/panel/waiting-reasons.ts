@@ -6,7 +6,6 @@ import type { AssignmentActor } from '../core/command';
 import { isInCharge } from '../core/decide';
 import { openWaitingTerms, type SharedWorkDeps } from '../definition/shared-work';
 import type { Teams } from '../definition/teams';
-import { onCallOf } from '../notify/words';
 import type { Assignment } from '../schema/assignment-schema';
 import { loadWorkers } from '../store/workers';
 import type { Explanation } from './contract';
@@ -41,12 +40,12 @@ export function explainWait(
   const explanation = toExplanation(resolved, { id: actor.by, isInCharge: false });
   if (today === undefined) return { ...explanation, candidates: [], isUnchecked: true };
 
-  const candidates = today.flatMap(({ team, choice, skills }) => {
+  const candidates = today.flatMap(({ team, choice, skills, asksOnlyOnCall }) => {
     // A lead learns why someone isn't available only in their own pool.
     const isOwnPool = team.id === assignment.routing?.pool;
     const mayKnowWhy = isOwnPool ? isInCharge(assignment, actor) : actor.isAdmin === true || team.lead === actor.by;
     // If only those on call are asked, the others may well be at work, and so aren't "off shift".
-    const why = isOwnPool && onCallOf(assignment) !== undefined ? ('on-call' as const) : undefined;
+    const why = asksOnlyOnCall ? ('on-call' as const) : undefined;
     const now = {
       ...resolved,
       why,

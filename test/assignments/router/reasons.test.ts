@@ -158,6 +158,16 @@ describe('a page', () => {
   });
 });
 
+it('doesn’t call the first pool’s people off shift while urgent work waits in the fallback pool', async () => {
+  const night = await givenNight({ at: berlin(FRIDAY, '12:00'), fallsBack: true });
+  const id = await night.report(HIGHEST);
+
+  for (const name of ['ana', 'finn', 'dev']) accepted(await night.act(id, name, DECLINE));
+
+  expect(night.state(id).routing?.pool).toBe(night.support);
+  expect(await night.notes(id, 'lea')).toMatchObject({ bert: 'Not on call', chloe: 'Not on call' });
+});
+
 it('says that nobody is on call, although people are at work', async () => {
   const desk = await givenDesk({ startAt: berlin(FRIDAY, '12:00'), rule: { strategy: 'on-call', acceptMinutes: 10 } });
   const layers = [{ people: [ANA], start: '2026-12-21', handOver: '09:00' }];

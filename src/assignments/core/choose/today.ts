@@ -5,14 +5,19 @@ import { NO_ROSTER } from '../reconsider';
 import { begin } from '../transition';
 import { isQuiet } from '../urgent/state';
 import { requiredSkillsOf } from './attempt';
-import { asFallback, chooseIn } from './choose';
+import { asFallback, chooseIn, widensBeyondOnCall } from './choose';
 import { assigneeRequestOf, isPassedOn, teamFor } from './resolve';
 import type { RoutingChoice } from './route';
 import type { Team, Workers } from './team';
 
 /** A dry run of the router's choice for work that waits. It stores nothing, and emits no event. */
 
-export type PoolToday = { readonly team: Team; readonly choice: RoutingChoice; readonly skills?: readonly string[] };
+export type PoolToday = {
+  readonly team: Team;
+  readonly choice: RoutingChoice;
+  readonly skills?: readonly string[];
+  readonly asksOnlyOnCall: boolean;
+};
 
 /** `teams` has the pools that the work waits for. */
 type Facts = {
@@ -39,7 +44,9 @@ export function judgePoolsToday(assignment: Assignment, { rule, workers, at, ...
     .sort((a, b) => Number(b.id === rule.pool) - Number(a.id === rule.pool))
     .map((each) => {
       const attempt = { ...context, search, team: asAsked(each), isPassedOn: isPassedOn(search) };
-      const { choice } = chooseIn(attempt.team, assigneeRequestOf(begin(assignment, { at, sequence: 0 }), attempt));
-      return { team: attempt.team, choice, skills: requiredSkillsOf(attempt) };
+      const { team } = attempt;
+      const request = assigneeRequestOf(begin(assignment, { at, sequence: 0 }), attempt);
+      const asksOnlyOnCall = rule.strategy === 'on-call' && !widensBeyondOnCall(team, request);
+      return { team, choice: chooseIn(team, request).choice, skills: requiredSkillsOf(attempt), asksOnlyOnCall };
     });
 }
