@@ -36,7 +36,7 @@ export async function loadSharedWork(deps: SharedWorkDeps, pool: string): Promis
   return shared.flat();
 }
 
-export const isAnyWorkWaiting = async ({ queries }: SharedWorkDeps): Promise<boolean> =>
+const isAnyWorkWaiting = async ({ queries }: SharedWorkDeps): Promise<boolean> =>
   (await queries.listIds('waiting', {}, 1)).length > 0;
 
 /** Returns a lookup that reads each space once. It finds nothing until the router has applied the current rules. */

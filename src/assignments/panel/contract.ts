@@ -99,15 +99,7 @@ export type LeadTaskView = Omit<OfferView, 'until'> & {
   isHidden?: boolean;
 };
 
-/** Work that the viewer's `pool` can get, but about which the lead of `otherPool` was asked. */
-export type SharedWorkView = { poolId: string; pool: string; otherPool: string; count: number };
-
 /** `more` counts the offers and tasks that are not listed. */
-export type OpenWorkView = {
-  offers: readonly OfferView[];
-  leadTasks?: readonly LeadTaskView[];
-  sharedWork?: readonly SharedWorkView[];
-  more: number;
-};
+export type OpenWorkView = { offers: readonly OfferView[]; leadTasks?: readonly LeadTaskView[]; more: number };
 
 export type AcceptedWork = Omit<OfferView, 'round' | 'until' | 'details' | 'reasons'> & { at: number };

@@ -32,7 +32,6 @@ import type { AcceptedWork, AssignmentView, CandidateView, OpenWorkView } from '
 import { loadLatestChoice } from './explanation';
 import { hiddenLeadTask, type LeadTaskDeps, loadLeadTasks } from './lead-tasks';
 import { fetchShadowRule, type ShadowRuleDeps } from './shadow-rule';
-import { loadSharedQuestions, type SharedQuestionDeps } from './shared-questions';
 import { canRetryWrite, toOffer, toView, untrackedAssignment } from './view';
 import { fetchPoolsToday, type WaitingReasonDeps } from './waiting-reasons';
 
@@ -40,7 +39,6 @@ type Deps = ReaderZoneDeps &
   LeadTaskDeps &
   CandidateDeps &
   ShadowRuleDeps &
-  SharedQuestionDeps &
   WaitingReasonDeps &
   Pick<Ports, 'store' | 'clock' | 'correlation' | 'queue' | 'isLicensed'> & {
     jira: Pick<
@@ -278,11 +276,7 @@ export function createPanelCalls(deps: Deps) {
     'assignments/offers': call({
       access: 'user',
       async run(_input, { accountId }): Promise<Answer<OpenWorkView>> {
-        const [offered, allTasks, sharedWork] = await Promise.all([
-          queries.loadOffers(accountId),
-          loadLeadTasks(deps, accountId),
-          loadSharedQuestions(deps, accountId),
-        ]);
+        const [offered, allTasks] = await Promise.all([queries.loadOffers(accountId), loadLeadTasks(deps, accountId)]);
         const allOffers = offered.flatMap((each) => toOffer(each, accountId)).sort((a, b) => a.until - b.until);
         const [offers, tasks] = [allOffers.slice(0, LISTED_OFFERS), allTasks.slice(0, LISTED_OFFERS)];
         const visible = await filterVisible([...offers, ...tasks]);
@@ -290,7 +284,6 @@ export function createPanelCalls(deps: Deps) {
         return answered({
           offers: offers.filter((offer) => visible.includes(offer)),
           leadTasks: leadTasks.length === 0 ? undefined : leadTasks,
-          sharedWork: sharedWork.length === 0 ? undefined : sharedWork,
           more: allOffers.length - offers.length + allTasks.length - tasks.length,
         });
       },

@@ -97,8 +97,7 @@ describe('work that waits in a full fallback pool', () => {
     expect([await desk.waitingIn(desk.poolId, 'lea'), await desk.waitingIn(desk.seniors, 'max')]).toEqual([[id], [id]]);
     expect([desk.told('lea'), desk.told('max')]).toEqual([[], [expect.stringMatching(/^Assignee needed/)]]);
     const [leas, maxs] = [await myWorkOf('lea'), await myWorkOf('max')];
-    expect([leas.leadTasks, maxs.leadTasks?.length, maxs.sharedWork]).toEqual([undefined, 1, undefined]);
-    expect(leas.sharedWork).toEqual([{ poolId: desk.poolId, pool: 'Support', otherPool: 'Seniors', count: 1 }]);
+    expect([leas.leadTasks, maxs.leadTasks?.length]).toEqual([undefined, 1]);
     const { home } = desk.sandbox.slack.open({ team: TEAM, user: slackUser('lea') });
     expect(JSON.stringify(home)).toContain('Support · 1 work item waiting since');
   });

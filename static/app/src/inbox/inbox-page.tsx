@@ -1,8 +1,6 @@
 import { useMutation } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import { outdate } from '../api';
-import { AppLink } from '../frame/app-link';
-import { to } from '../frame/destinations';
 import { useNavigation } from '../frame/navigation';
 import { PageHeading } from '../frame/page-heading';
 import { HeldNote } from '../polling/held-note';
@@ -63,7 +61,7 @@ export function InboxPage(): ReactElement {
         )}
         {tab === 'to-do' ? (
           <Answered query={tasks.query} what={texts.loading}>
-            {({ view: { more, sharedWork }, heldUntil }) => (
+            {({ view: { more }, heldUntil }) => (
               <>
                 <ToDo
                   key={`${refreshes} ${filter.kind} ${filter.text}`}
@@ -72,12 +70,6 @@ export function InboxPage(): ReactElement {
                   bulk={bulk}
                   moreOffers={more}
                 />
-                {sharedWork?.map(({ poolId, pool, otherPool, count }) => (
-                  <p key={`${poolId} ${otherPool}`} className="secondary">
-                    {texts.sharedWork(count, pool, otherPool)}
-                    <AppLink to={to.teamLoad(poolId)}>{texts.openTeamLoad}</AppLink>
-                  </p>
-                ))}
                 <HeldNote until={heldUntil} refresh={() => refresh.mutate()} />
               </>
             )}

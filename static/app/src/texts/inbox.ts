@@ -32,9 +32,6 @@ export const inboxTexts = {
   loadMore: 'Load more',
   moreOffers: (count: number) =>
     plural(count, '# more work item appears as you handle these.', '# more work items appear as you handle these.'),
-  sharedWork: (count: number, pool: string, otherPool: string) =>
-    `${plural(count, '# work item is waiting', '# work items are waiting')} for ${pool} or ${otherPool}. Baton asked the lead of ${otherPool} to choose an assignee. `,
-  openTeamLoad: 'Open Team load',
   shortcuts: 'Keyboard shortcuts',
   help: '?',
   keys: {
