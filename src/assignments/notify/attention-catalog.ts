@@ -64,7 +64,7 @@ export const ATTENTION_ENTRIES = {
     reader: 'Lead',
     variables: ['rule', 'problem'],
     label: 'Work not approved',
-    body: '{{problem}} Baton offers this work item to nobody until it’s approved. If it’s no longer needed, close it.',
+    body: '{{problem}} Baton won’t offer this work item until it’s approved. If it’s no longer needed, close it.',
     example: { ...OPEN, values: { problem: 'The approval “Purchase” was rejected.' } },
   },
 } as const;

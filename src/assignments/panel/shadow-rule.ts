@@ -31,7 +31,7 @@ export async function fetchShadowRule(deps: ShadowRuleDeps, assignment: Assignme
   const { name } = match.rule;
   const because = (cause: string, admin: string): ShadowRule => ({
     name,
-    notice: `Baton asked nobody, because ${cause} is in shadow mode. ${admin} can turn it on.`,
+    notice: `Baton made no offer, because ${cause} is in shadow mode. ${admin} can turn it on.`,
   });
   const pool = rules.pools.find(({ id }) => id === match.rule.pool);
   if (table.space?.isShadow) return because(`routing in ${spaceKeyOf(item)}`, 'An admin of the space');

@@ -53,7 +53,7 @@ export const assignmentEvent = z.discriminatedUnion('type', [
     to: maybeAccount,
     why: z.optional(why),
     isBackup: flag,
-    /** The rule asks the person on call, whoever was chosen. Events before format 4 say that only through `why`. */
+    /** Set under an on-call rule, also if another person or no one was chosen. Before format 4, only `why` says that. */
     isOnCall: flag,
     occasions: z.optional(z.array(z.enum(OCCASIONS))),
     /** The details of the occasion `shift-end`. Missing if they were never recorded. */

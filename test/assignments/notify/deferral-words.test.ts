@@ -35,7 +35,7 @@ describe.each(APPROVAL_STATES.filter((state) => state !== 'approved'))('work who
     search: { cause: 'created', since: NOW, phase },
   });
 
-  it('warns whoever assigns it, and waits for approval only while that can come', () => {
+  it('warns in the Assign dialog, and reads "Waiting for approval" only while a decision can come', () => {
     const view = toView(held, { actor: { by: LEA, isAdmin: true }, at: NOW, resolved: undefined, isLicensed: true });
 
     expect(view.warning).toBe(sentence);

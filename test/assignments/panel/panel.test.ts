@@ -134,7 +134,7 @@ it.each<[string, (desk: Desk, isShadow: boolean) => Promise<unknown>]>([
   const recorded = desk.audit(id);
   const find = async (workItem: string) => accepted(await desk.act(workItem, 'eva', { type: 'route-again' })).notice;
 
-  expect(await find(id)).toContain(`Baton asked nobody, because ${cause} is in shadow mode.`);
+  expect(await find(id)).toContain(`Baton made no offer, because ${cause} is in shadow mode.`);
   expect(desk.audit(id)).toEqual(recorded);
   // An older work item has no choice yet, so it gets one.
   expect(await find(SHOP_2.id)).toContain(cause);

@@ -4,8 +4,9 @@ import type { SearchAttempt } from './attempt';
 import type { Team } from './team';
 
 /**
- * Work waits in one pool, whose lead is asked about it. But it is for whoever has room first, in the rule's first pool or
- * in its fallback pool. Work that a person sent to another pool than the first waits only for that one.
+ * Work waits in one pool, whose lead is asked about it. But it goes to the first member with room, in the rule's first
+ * pool or in its fallback pool.
+ * Work that a person sent to another pool than the first waits only for that one.
  */
 
 /** The pool that can also get the work that waits in `pool`. */

@@ -31,7 +31,8 @@ export const traceTexts = {
   source: (source: string) => `Source: ${source}`,
   happenedAt: (at: string) => `Happened on ${at}; Baton learned of it later`,
   by: (name: string) => `By ${name}`,
-  handOver: (from = 'nobody', to = 'nobody') => `Assignee: ${from}${arrowFor(from + to)}${to}`,
+  /** Jira can keep an assignee from whom Baton has taken the work back. */
+  handOver: (from = 'nobody', to = 'nobody') => `Who has it: ${from}${arrowFor(from + to)}${to}`,
   rule: (name: string, version: number) => `Rule “${name}”, version ${version}`,
   definition: (name: string, version: number) => `Definition “${name}”, version ${version}`,
   pageVersion: (version: number) => `Page version ${version}`,

@@ -115,7 +115,7 @@ export const personTexts = {
     },
     stuck: 'Stuck',
     willBeStuck: 'Will be stuck',
-    othersCan: 'Others can still decide',
+    notNeeded: (who: string): string => `Doesn’t depend on ${who}`,
     again: 'Only if the step asks again',
     owner: (who: string): string => `Problems go to ${who}`,
     requester: 'Only if it needs changes',

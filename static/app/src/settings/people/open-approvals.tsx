@@ -59,7 +59,7 @@ function Effect({ person, place }: { person: AccountView; place: ApprovalPlaceVi
   if (isStuck || isStuckOn(person, place)) return <Status tone="bad" label={texts.stuck} />;
   if (isNeeded && isInactive(person)) return <Status tone="warning" label={texts.willBeStuck} />;
   if (stage !== 'open') return texts.stages[stage];
-  if (!isNeeded) return texts.othersCan;
+  if (!isNeeded) return texts.notNeeded(firstNameOf(person));
   if (dueAt === undefined) return texts.needs(firstNameOf(person));
   return <DueTime dueAt={dueAt} dueOn={dueOn} />;
 }
