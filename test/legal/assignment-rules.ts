@@ -15,6 +15,8 @@ export const ASSIGNMENT_RULES = {
   'escalation needs routing': ({ escalation, routing }) => needs(escalation, routing),
   'search.reason needs its author': ({ search }) => needs(search?.reason, search?.writtenBy),
   'search.isFallback needs a pool': ({ search }) => needs(search?.isFallback, search?.pool),
+  'search.isPoolChosen needs a pool that is no fallback': ({ search }) =>
+    needs(search?.isPoolChosen, search?.isFallback ? undefined : search?.pool),
   'search.release only in a take-back': ({ search }) => needs(search?.release, search?.cause === 'take-back'),
 
   'closed excludes urgent': ({ closed, urgent, mayNeedYes }) => excludes(closed, urgent ?? mayNeedYes),

@@ -118,6 +118,7 @@ const ILLEGAL_ASSIGNMENTS: Record<keyof typeof ASSIGNMENT_RULES, object> = {
   'an offer or a suggestion needs routing': { search: { phase: { type: 'offered' } }, routing: undefined },
   'escalation needs routing': { escalation: {}, routing: undefined },
   'search.reason needs its author': { search: { ...DUE, reason: 'Busy' } },
+  'search.isPoolChosen needs a pool that is no fallback': { search: { ...DUE, isPoolChosen: true } },
   'search.isFallback needs a pool': { search: { ...DUE, isFallback: true } },
   'search.release only in a take-back': { search: { ...DUE, release: {} } },
   'released excludes holder': { released: {}, holder: {} },

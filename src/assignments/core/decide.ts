@@ -154,13 +154,13 @@ function reassign(transition: AssignmentTransition, command: CommandOf<'reassign
   if (isOfferedTo(transition.next, by)) return declineAndPassOn(transition, command);
 
   if (holder?.id !== by && !isInCharge(transition.next, command)) return err(refusalForOthers(transition.next));
-  if (holder === undefined)
-    return ok(
-      startSearch(transition, { cause: 'asked', by, to, pool, ...authoredReason(reason, by) }, askedSoFar(transition)),
-    );
-  if (reason === undefined) return err('reason-required');
-  const request = { by, to, pool: pool ?? routing?.pool, ...authoredReason(reason, by) };
-  return ok(startSearch(transition, { cause: 'hand-over', ...request }, [holder.id]));
+  if (holder !== undefined && reason === undefined) return err('reason-required');
+  const request = { by, to, pool, ...authoredReason(reason, by) };
+  const started =
+    holder === undefined
+      ? startSearch(transition, { ...request, cause: 'asked' }, askedSoFar(transition))
+      : startSearch(transition, { ...request, cause: 'hand-over', pool: pool ?? routing?.pool }, [holder.id]);
+  return ok(setSearch(started, { isPoolChosen: pool !== undefined || undefined }));
 }
 
 /** Offers held work to the pool whose rule matches it now. */
@@ -210,7 +210,8 @@ function declineAndPassOn(transition: AssignmentTransition, { by, to, pool, reas
     declined.next.asked,
   );
   const isFallback = pool === undefined ? search?.isFallback : undefined;
-  return ok(setSearch(passedOn, { since: search?.since ?? transition.at, isFallback }));
+  const isPoolChosen = pool !== undefined || search?.isPoolChosen;
+  return ok(setSearch(passedOn, { since: search?.since ?? transition.at, isFallback, isPoolChosen }));
 }
 
 /** An assignee who is asked for a yes, and passes the work on, hands it over. */

@@ -46,7 +46,7 @@ type KeptOfHolder = {
 type KeptOfSearch = {
   _:
     | 'cause since isApprovalReported formerHolder unconfirmed missed newRounds isFallback hiddenFrom pool to'
-    | 'reason writtenBy by leadDueAt';
+    | 'reason writtenBy by leadDueAt isPoolChosen';
   phase: {
     _:
       | 'type at table rule ruleName facts recheckAt pool reportAt until round to why extendedFor checkAt isByRota'

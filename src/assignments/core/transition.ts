@@ -58,8 +58,10 @@ export const emit = (transition: AssignmentTransition, event: AssignmentEvent): 
 
 export function setSearch(transition: AssignmentTransition, patch: Partial<HolderSearch>): AssignmentTransition {
   const search = transition.next.search && { ...transition.next.search, ...patch };
-  const hasLeftFallbackPool = search?.isFallback && search.pool === undefined;
-  return set(transition, { search: hasLeftFallbackPool ? { ...search, isFallback: undefined } : search });
+  const hasLeftItsPool = (search?.isFallback || search?.isPoolChosen) && search.pool === undefined;
+  return set(transition, {
+    search: hasLeftItsPool ? { ...search, isFallback: undefined, isPoolChosen: undefined } : search,
+  });
 }
 
 export const setAttention = (transition: AssignmentTransition, patch: Assignment['attention']): AssignmentTransition =>

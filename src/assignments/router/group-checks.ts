@@ -8,7 +8,13 @@ import { describeError } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
 import type { Jira } from '../../clients/atlassian/jira/jira';
-import { type PoolChoice, poolChoicesIn, shortPoolsIn, suitsNewcomer } from '../core/choose/pool-use';
+import {
+  type PoolChoice,
+  poolChoicesIn,
+  poolsFavoringNewcomerIn,
+  shortPoolsIn,
+  suitsNewcomer,
+} from '../core/choose/pool-use';
 import type { Team } from '../core/choose/team';
 import type { RoutingJob } from '../core/reconsider';
 import { createLastLists, isLongList, lastListKey } from '../definition/group-lists';
@@ -19,7 +25,7 @@ import { routingTask } from '../store/tasks';
  * and its list of members is over an hour old, the router does two things:
  * - It looks up the groups of each person that it chooses, and chooses again if they have left.
  * - After its run, it queues a refresh of the list, which finds those who have joined. A long list is only counted
- *   first, unless someone has left, work is short of people, or single lookups are getting as expensive as the list.
+ *   first, unless someone has left, a newcomer would have got work, or single lookups are getting as expensive as the list.
  */
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log'> & { jira: Pick<Jira, 'fetchUserGroups'> };
@@ -129,12 +135,12 @@ export function openGroupChecks(deps: Deps) {
   }
 
   function noteUse(step: RoutingJob): void {
-    const short = shortPoolsIn(step);
-    for (const team of [...short, ...poolChoicesIn(step).map((choice) => choice.team)]) {
+    const openToNewcomer = [...shortPoolsIn(step), ...poolsFavoringNewcomerIn(step)];
+    for (const team of [...openToNewcomer, ...poolChoicesIn(step).map((choice) => choice.team)]) {
       const pool = pools.get(team.id);
       if (pool === undefined) continue;
       pool.isInUse = true;
-      if (short.includes(team) && suitsNewcomer(step)) pool.needsList = true;
+      if (openToNewcomer.includes(team) && suitsNewcomer(step)) pool.needsList = true;
     }
   }
 

@@ -172,6 +172,8 @@ export const search = z.object({
   interrupted: z.optional(z.array(z.object({ who: account, minutesLeft: z.number() }))),
   /** `pool` is the rule's fallback pool, and Baton switched to it automatically. */
   isFallback: flag,
+  /** A person chose `pool`. A hand-over to the next person has a `pool` too: the one that the work is in. */
+  isPoolChosen: flag,
   /** People who cannot see the work item in Jira. */
   hiddenFrom: z.optional(z.array(account)),
   /** The holder who left, for the cause `holder-gone`. Kept until the lead has been told who is next. */

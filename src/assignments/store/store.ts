@@ -82,7 +82,7 @@ export const assignmentCodec: Codec<Assignment, AssignmentEvent, ClickCommand> =
     since: sortKeyOf(state),
     dueAt: nextLookAt({ state, submitted, pausedUntil }),
     owedSince: outbox[0]?.at ?? 0,
-    data: { v: 4, sequence, assignment: state, owed: outbox, submitted, pausedUntil, commands },
+    data: { v: 5, sequence, assignment: state, owed: outbox, submitted, pausedUntil, commands },
   }),
 };
 

@@ -103,6 +103,47 @@ describe('work that waits in a full fallback pool', () => {
   });
 });
 
+describe('work that a person sends to the rule’s first pool, which is full', () => {
+  /** A senior has the offer, because Support is full. The other senior has room. */
+  async function givenCoveredWork() {
+    const pool = { people: [{ id: ANA }], capacity: 1 };
+    const desk = await givenDesk({ agents: ['ana', 'bert', 'chloe', 'max'], pool });
+    const seniors = await desk.pool({ name: 'Seniors', lead: account('max'), people: [{ id: CHLOE }, { id: BERT }] });
+    await desk.rules([{ pool: desk.poolId, fallbackPool: seniors }]);
+    const anas = await desk.held();
+    const id = await desk.report();
+    const first = desk.asked(id) ?? '';
+    return { ...desk, seniors, anas, id, first };
+  }
+
+  it.each([
+    ['an offer', false],
+    ['accepted work', true],
+  ])('waits there, if it was %s', async (_what, isAccepted) => {
+    const { id, first, ...desk } = await givenCoveredWork();
+    if (isAccepted) await desk.act(id, first, ACCEPT);
+
+    await desk.act(id, first, { type: 'reassign', pool: desk.poolId, reason: 'This is for Support' });
+    await desk.story.settle(5);
+
+    const inSeniors = accepted(await desk.call<LoadView>('max', 'load/now', { pool: desk.seniors })).waiting;
+    expect([desk.asked(id), desk.state(id).routing?.pool, inSeniors]).toEqual([undefined, desk.poolId, []]);
+    await desk.after(desk.jira.close(desk.anas, EVA));
+    expect(desk.asked(id)).toBe('ana');
+  });
+
+  it('is still covered if its holder only asked for the next person', async () => {
+    const desk = await givenCoveredWork();
+    await desk.pool({ people: [{ id: ANA }, { id: EVA }], capacity: 1 }, desk.poolId);
+    await desk.report({ assignee: { accountId: EVA } });
+
+    await desk.act(desk.anas, 'ana', { type: 'reassign', reason: 'I’m busy' });
+
+    expect(desk.state(desk.anas).routing?.pool).toBe(desk.seniors);
+    expect(desk.asked(desk.anas)).toBeDefined();
+  });
+});
+
 it('asks people who were never asked before those who declined', async () => {
   const desk = await givenDesk({ agents: ['ana', 'bert', 'chloe', 'dora'], rule: { strategy: 'least-loaded' } });
   for (let n = 0; n < 2; n += 1) await desk.report({ assignee: { accountId: account('dora') } });

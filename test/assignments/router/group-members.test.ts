@@ -195,6 +195,19 @@ describe('a large pool', () => {
     expect(await desk.lookupsIn(() => reportEach(desk, 6))).toEqual([3, 3, 3, 3, 3, WHOLE_LIST]);
   });
 
+  it('reads its list if a newcomer would have come before the chosen person', async () => {
+    const asleep = LARGE.slice(1).map((id) => ({ id, hours: { ...OFFICE_HOURS, timeZone: 'Pacific/Honolulu' } }));
+    const desk = await givenGroup(LARGE, {
+      pool: { people: asleep.map((each) => ({ ...each, viaGroup: true })) },
+      rule: { strategy: 'least-loaded' },
+    });
+    await desk.report({ assignee: { accountId: ANA } });
+    desk.setMembers(...LARGE.slice(0, -1), CHLOE);
+    await desk.story.hours(2);
+
+    expect(await reportEach(desk, 2)).toEqual(['ana', 'chloe']);
+  });
+
   it('reads its list for work that waits, even if its size is the same', async () => {
     const desk = await givenGroup(LARGE, { pool: { capacity: 1 }, rule: { needsAcceptance: false } });
     await desk.reportMany(LARGE.length + 1);

@@ -6,14 +6,18 @@ import type { Team } from './team';
 /**
  * Work waits in one pool, whose lead is asked about it. But it goes to the first member with room, in the rule's first
  * pool or in its fallback pool.
- * Work that a person sent to another pool than the first waits only for that one.
+ * Work that a person sent to a pool waits only for that one.
  */
 
 /** The pool that can also get the work that waits in `pool`. */
-export function otherPoolOf({ isFallback }: HolderSearch, rule: PoolRule, pool: string): string | undefined {
+export function otherPoolOf(search: HolderSearch, rule: PoolRule, pool: string): string | undefined {
+  if (wasSentTo(search, pool)) return undefined;
   if (pool === rule.pool) return rule.fallbackPool;
-  return isFallback ? rule.pool : undefined;
+  return search.isFallback ? rule.pool : undefined;
 }
+
+export const wasSentTo = (search: HolderSearch, pool: string): boolean =>
+  search.isPoolChosen === true && search.pool === pool;
 
 /** The rule's first pool, if the search has moved on to the fallback pool, and can still come back to it. */
 export function firstPoolBehind({ search, rule, team, teams, isFirstPoolStopped }: SearchAttempt): Team | undefined {

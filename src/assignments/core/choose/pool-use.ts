@@ -1,6 +1,7 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { isFromPool, isOfferedOffDuty, isWaiting, pagesIn } from '../assignment';
 import type { RoutingJob } from '../reconsider';
+import { isFirstAboveMedianLoad } from './route';
 import { nextAtWork, type Team } from './team';
 
 /** Says for which pools and people it matters, in one decided job, who is a member right now. */
@@ -33,6 +34,17 @@ export function shortPoolsIn({ transition: { next, events, at }, roster, match }
 /** Someone who has just joined has no skills yet, and no shift on call. */
 export const suitsNewcomer = ({ match }: RoutingJob): boolean =>
   match !== undefined && match.rule.strategy !== 'on-call' && !match.demand.skills?.length;
+
+/**
+ * The pools in which a newcomer would have come before the chosen person. A newcomer joins the end of the line with the
+ * pool's median load, so that happens only if the person has more than that.
+ */
+export function poolsFavoringNewcomerIn({ transition: { events }, roster }: RoutingJob): readonly Team[] {
+  const choices = events.filter((event) => event.type === 'assignment.resolved');
+  return choices.flatMap(({ pool, why, candidates }) =>
+    why === 'least-loaded' && isFirstAboveMedianLoad(candidates) ? (roster.teams.get(pool) ?? []) : [],
+  );
+}
 
 /** An empty pool is on duty in its working hours, which are also its lead's. */
 function isOnDuty(team: Team, at: Instant): boolean {

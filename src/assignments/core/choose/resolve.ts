@@ -31,7 +31,7 @@ import {
   shiftEndsIn,
 } from './attempt';
 import { type AssigneeRequest, asFallback, chooseIn, coveringTeamFor, type Selection } from './choose';
-import { firstPoolBehind } from './either-pool';
+import { firstPoolBehind, wasSentTo } from './either-pool';
 import { haveSameLeads, leadsIn } from './lead';
 import type { Match } from './match';
 import type { RoutingChoice } from './route';
@@ -340,7 +340,10 @@ function fallBackOrWait(transition: AssignmentTransition, attempt: SearchAttempt
     return askPool(storeRouting(transition, atHome), atHome);
   // The end of a shift isn't a refusal, so the fallback pool can only provide temporary cover.
   if (obstacle === 'not-accepted' && !endsShift(transition) && canFallBackTo(fallback, transition, attempt)) {
-    return resolve(setSearch(transition, { pool: rule.fallbackPool, isFallback: true }), attempt);
+    return resolve(
+      setSearch(transition, { pool: rule.fallbackPool, isFallback: true, isPoolChosen: undefined }),
+      attempt,
+    );
   }
   const endsHandOver = obstacle === 'not-accepted' && search.cause === 'hand-over' && !isUnanswered(transition.next);
   return endsHandOver ? withdraw(transition, 'not-accepted') : coverOrWait(transition, attempt, choice, obstacle);
@@ -353,7 +356,9 @@ function coverOrWait(
   choice: RoutingChoice,
   obstacle: RoutingObstacle,
 ): Resolution {
-  const { rule, team, teams } = attempt;
+  const { rule, team, teams, search } = attempt;
+  // Urgent work can't wait for the pool that a person chose.
+  if (wasSentTo(search, team.id) && !isUnanswered(transition.next)) return wait(transition, attempt, choice, obstacle);
   const cover = coveringTeamFor(team, teams.get(rule.fallbackPool ?? team.id), assigneeRequestOf(transition, attempt), {
     isCovering: endsCoveringShift(transition, attempt),
   });

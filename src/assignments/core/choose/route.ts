@@ -253,6 +253,11 @@ function headStartsIn(pool: readonly Candidate[], at: Instant): (candidate: Cand
   };
 }
 
+export function isFirstAboveMedianLoad(candidates: readonly RankedCandidate[]): boolean {
+  const usages = candidates.map(([, open, capacity]) => usageOf({ open, capacity }));
+  return (usages[0] ?? 0) > median(usages);
+}
+
 const usageOf = ({ open, capacity }: Pick<Candidate, 'open' | 'capacity'>): number => open / Math.max(1, capacity);
 
 const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[(values.length - 1) >> 1] ?? 0;
