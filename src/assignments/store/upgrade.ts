@@ -9,7 +9,10 @@ import type { Assignment } from '../schema/assignment-schema';
 type Release = NonNullable<Assignment['released']>;
 
 /** Each function converts from the format before its own. Formats 2 and 4 only added members. */
-const CONVERSIONS = [{ format: 3, convert: toFormat3 }] as const;
+const CONVERSIONS = [
+  { format: 3, convert: toFormat3 },
+  { format: 5, convert: withChosenPool },
+] as const;
 
 export const upgradeAssignment = (assignment: Assignment, storedFormat: number): Assignment =>
   CONVERSIONS.filter(({ format }) => format > storedFormat).reduce((state, { convert }) => convert(state), assignment);
@@ -20,6 +23,13 @@ function toFormat3(assignment: Assignment): Assignment {
     (state, convert) => convert(state),
     assignment,
   );
+}
+
+/** In a hand-over, a chosen pool can't be told from the next person. Other requests have a pool only if it was chosen. */
+function withChosenPool(assignment: Assignment): Assignment {
+  const { search } = assignment;
+  const isChosen = search?.cause === 'asked' && search.pool !== undefined && !search.isFallback;
+  return isChosen ? { ...assignment, search: { ...search, isPoolChosen: true } } : assignment;
 }
 
 /** What was being paged goes on. Other on-call work gets its state at the router's next read, which wakes no one. */

@@ -103,6 +103,39 @@ describe('work that waits in a full fallback pool', () => {
   });
 });
 
+describe('work that a member of the fallback pool accepted, and passes on to the next person', () => {
+  /** Support's members are busy or have declined, and Max, the other senior, is full. */
+  async function givenPassedOn(cause: 'busy' | 'declined') {
+    const pool = { people: [{ id: ANA }], capacity: 1 };
+    const desk = await givenDesk({ agents: ['ana', 'chloe', 'max'], pool });
+    const max = account('max');
+    const seniors = await desk.pool({ name: 'Seniors', lead: max, people: [{ id: CHLOE }, { id: max }], capacity: 1 });
+    await desk.rules([{ pool: desk.poolId, fallbackPool: seniors }]);
+    await desk.report({ assignee: { accountId: max } });
+    const anas = cause === 'busy' ? await desk.held() : '';
+    const id = await desk.report();
+    if (cause === 'declined') await desk.act(id, 'ana', DECLINE);
+    await desk.act(id, 'chloe', ACCEPT);
+    await desk.act(id, 'chloe', { type: 'reassign', reason: 'I’m busy' });
+    return { ...desk, anas, id };
+  }
+
+  it('goes to a member of the first pool once they have room', async () => {
+    const { id, ...desk } = await givenPassedOn('busy');
+    expect(desk.asked(id)).toBeUndefined();
+
+    await desk.after(desk.jira.close(desk.anas, EVA));
+
+    expect(desk.asked(id)).toBe('ana');
+  });
+
+  it('doesn’t go back to a member who declined it', async () => {
+    const { id, ...desk } = await givenPassedOn('declined');
+
+    expect([desk.asked(id), (await desk.notes(id)).ana]).toEqual([undefined, 'Already asked']);
+  });
+});
+
 describe('work that a person sends to the rule’s first pool, which is full', () => {
   /** A senior has the offer, because Support is full. The other senior has room. */
   async function givenCoveredWork() {

@@ -13,7 +13,7 @@ import type { Team } from './team';
 export function otherPoolOf(search: HolderSearch, rule: PoolRule, pool: string): string | undefined {
   if (wasSentTo(search, pool)) return undefined;
   if (pool === rule.pool) return rule.fallbackPool;
-  return search.isFallback ? rule.pool : undefined;
+  return pool === rule.fallbackPool ? rule.pool : undefined;
 }
 
 export const wasSentTo = (search: HolderSearch, pool: string): boolean =>

@@ -246,12 +246,15 @@ function askChosen(
 export function assigneeRequestOf(transition: AssignmentTransition, attempt: SearchAttempt): AssigneeRequest {
   const { next, at } = transition;
   const { team, workers, rule, demand, search } = attempt;
+  const declined = declinersOf(next);
+  // Work comes back from the fallback pool only to those who haven't declined it.
+  const isComingBack = search.pool !== undefined && search.pool === rule.fallbackPool && team.id === rule.pool;
   const request = {
     ...demand,
     skills: requiredSkillsOf(attempt),
     // A person whose shift has just ended may still be on duty for another reason, but can't take over from themselves.
-    asked: [...next.asked, ...shiftEndsIn(transition).map(({ who }) => who)],
-    declined: declinersOf(next),
+    asked: [...next.asked, ...shiftEndsIn(transition).map(({ who }) => who), ...(isComingBack ? declined : [])],
+    declined,
     hiddenFrom: next.search?.hiddenFrom,
     parentHolder: memberWith(team, workers, demand.parent) ?? attempt.parentHolder,
     formerHolder: search.formerHolder,
