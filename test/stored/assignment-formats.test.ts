@@ -18,7 +18,7 @@ import { assignmentCodec } from '../../src/assignments/store/store';
 import { toAccountId } from '../../src/base/shared/brand';
 import { readLines, type Value } from './fixtures';
 
-/** What the core makes of assignments in formats 1 and 2. Every answer is the one that it gave before format 3. */
+/** What the core makes of assignments in earlier formats. Every answer is the one that it gave when they were written. */
 
 const ZOE = toAccountId('zoe');
 const NEXT_ROUND = 100;
@@ -167,4 +167,16 @@ describe('work in progress without a status ID', () => {
 
     expect(stateOf(assignHolder(read(state), { id: ZOE, how: 'accepted' }).next)).toBe('claimed');
   });
+});
+
+it.each([
+  ['a request for a pool', { cause: 'asked' }, true],
+  ['a request that has fallen back', { cause: 'asked', isFallback: true }, undefined],
+  ['a hand-over', { cause: 'hand-over' }, undefined],
+])('says whether a person chose the pool of %s before format 5', (_what, more, isPoolChosen) => {
+  const row = changed(rowAt('members', 124), ({ search }) => ({
+    search: { ...search, ...more, isPoolChosen: undefined },
+  }));
+
+  expect(open({ ...row, data: { ...Object(row.data), v: 4 } }).search?.isPoolChosen).toBe(isPoolChosen);
 });
