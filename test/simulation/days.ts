@@ -6,6 +6,7 @@ import { judgeDeskDay } from './desk/day';
 import { EDIT_KINDS } from './edit-tally';
 import { ENDING } from './ending/tally';
 import { judgeExistingDay } from './existing-day';
+import { judgeCalmDay } from './figures/calm-day';
 import { BURST_KINDS } from './message-tally';
 import { judgeObstacleDay, OBSTACLES_EVERY } from './obstacles/day';
 import { judgeOutageDay, OUTAGE_EVERY } from './outage/day';
@@ -59,6 +60,8 @@ declare module 'vitest' {
 const RESTART_EVERY = 8;
 /** Every seventh day also routes work items. */
 const ROUTES_EVERY = 7;
+/** Every 28th day also has a calm site, on which Team load's counts are known exactly. */
+const CALM_EVERY = 28;
 /** On every fifth day, other sites use up the quota of REST points. */
 const QUOTA_EVERY = 5;
 /** Every 53rd day also has a bulk change that exceeds the site's share. */
@@ -249,6 +252,9 @@ function testSeeds(seeds: readonly number[], tallyDays?: number): void {
   );
   it.for(seeds.filter((seed) => seed % NIGHTS_EVERY === 0))('pages until someone says yes on day %i', (seed) =>
     playOnOwnSite(judgeNights, seed),
+  );
+  it.for(seeds.filter((seed) => seed % CALM_EVERY === 0))('counts exactly on calm day %i', (seed) =>
+    playOnOwnSite(judgeCalmDay, seed),
   );
   it.for(seeds)('keeps every promise on day %i', (seed) => play(seed, MISSING?.split(';')));
   if (tallyDays === undefined) return;

@@ -49,6 +49,26 @@ export function compare(name: string, shown: number | Range, { min, max }: Range
   return value.max >= min && value.min <= max ? [] : [`${name} is ${textOf(value)}, not ${textOf({ min, max })}`];
 }
 
+/** For a member of an answer that is a name, a right, or a setting. */
+export const NO_FIGURE: readonly string[] = [];
+
+/** Joins the checks of each member of an answer. A new member doesn't compile without one, and fails if it lacks a type. */
+export function checkEach<Shown extends object>(
+  shown: Shown,
+  checks: Record<keyof NoInfer<Shown>, readonly string[]>,
+): readonly string[] {
+  const unknown = Object.keys(shown).filter((name) => !Object.hasOwn(checks, name));
+  return [
+    ...Object.values<readonly string[]>(checks).flat(),
+    ...unknown.map((name) => `${name} has no second computation`),
+  ];
+}
+
+export const keysOf = <Key extends string>(table: Record<Key, unknown>) => Object.keys(table) as Key[];
+
+export const within = (name: string, texts: readonly string[]): readonly string[] =>
+  texts.map((text) => `${name}: ${text}`);
+
 /** Keeps the facts that may belong to the scope. Those that needn't are no longer sure. */
 export function factsIn(
   { pool, person, first, last, counted, dateOf }: Scope,

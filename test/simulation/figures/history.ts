@@ -13,7 +13,8 @@ export type Span = { readonly from: number; readonly to: number };
  * counted as. With `isSure`, it is known to have been the first of them. People are account IDs.
  */
 export type Deed = Span & { readonly kinds: readonly DeedKind[]; readonly by?: string; readonly isSure?: boolean };
-export type DeedKind = 'accept' | 'decline' | 'choose' | 'go away' | 'assign in Jira' | 'start' | 'edit' | 'drift';
+export type DeedKind =
+  'accept' | 'decline' | 'choose' | 'go away' | 'assign in Jira' | 'unassign' | 'start' | 'edit' | 'drift';
 
 /** Minutes after midnight. */
 export type Hours = Span & { readonly utcOffsetMs?: number; readonly skipsWeekends?: boolean };
@@ -26,11 +27,16 @@ export type KnownPool = {
   readonly formerMembers: readonly string[];
   readonly hours?: Hours;
   readonly ownHours: ReadonlyMap<string, Hours>;
+  /** The keys of the spaces in which routing is on, and whose rules name the pool. */
+  readonly spaces: readonly string[];
+  /** False if the summary may have no reader whom Baton can reach. */
+  readonly isLeadReachable: boolean;
 };
 
 export type KnownRule = {
   readonly name: string;
   readonly pool?: string;
+  readonly fallbackPool?: string;
   readonly isOnCall: boolean;
   readonly suggests?: boolean;
   readonly startMinutes?: number;
@@ -44,6 +50,8 @@ export type KnownWork = {
   readonly isRoutedAtOnce: boolean;
   /** It was deleted, or hidden from Baton, so Jira may lack a state altogether. */
   readonly wasOutOfReach?: boolean;
+  /** All pools that it may ever have been in, if they are known. */
+  readonly pools?: readonly string[];
   readonly deeds: readonly Deed[];
 };
 
@@ -56,16 +64,20 @@ export type Setting = {
   readonly work: readonly KnownWork[];
   /** The times in which faults can delay Baton. At all others, Jira and Slack show a change within a minute. */
   readonly troubles: readonly Span[];
+  /** The time in which any call can fail or be held, so that a question can end before its message is sent. */
+  readonly storm?: Span;
   /** When something changed for all work, such as a switch or an absence. */
   readonly changes: readonly number[];
-  /** False if some questions go by email, to a channel, or to no one. */
-  readonly isAllInSlack: boolean;
+  /** Whether questions reach the person in Slack or by email, while no fault strikes. */
+  isReachable(person: string): boolean;
   /** The person of each direct message channel. */
   readonly readerOf: (channel: string) => string | undefined;
   /** Whether the person was a member who could take the work, and wasn't away, for the whole time. */
   couldTake(person: string, pool: string, workId: string, span: Span): boolean;
   standingOf(item: WorkItemView, now: number): Standing;
   waitsForOthers(item: WorkItemView): boolean;
+  /** The first rule with a pool that matches now. It isn't live if it, or its pool, is in shadow mode. */
+  ruleFor(item: WorkItemView): (KnownRule & { readonly isLive: boolean }) | undefined;
   /** Whether a "not yet" rule matches. `pool` is set if the work surely waits for that pool. */
   heldBack(item: WorkItemView): { readonly pool?: string } | undefined;
 };
@@ -77,7 +89,7 @@ export type History = KnownWork & {
   readonly now: number;
   readonly shown: readonly Shown[];
   readonly written: readonly Written[];
-  /** The direct messages that arrived with a button to accept. */
+  /** The direct messages that arrived with a button to accept, and the emails with such a link. */
   readonly questions: readonly Question[];
   /** When an assignee was first reminded to start. */
   readonly remindedAt?: number;
@@ -86,11 +98,14 @@ export type History = KnownWork & {
 };
 
 export const LAG_MS = MINUTE_MS;
-const SHORTEST_OFFER_MS = 5 * MINUTE_MS;
+const COPY_MS = 3_000;
+export const SHORTEST_OFFER_MS = 5 * MINUTE_MS;
 
 export const overlaps = (one: Span, other: Span): boolean => one.from <= other.to && other.from <= one.to;
 export const contains = ({ from, to }: Span, at: number): boolean => from <= at && at <= to;
 export const isTroubled = ({ troubles }: Setting, span: Span): boolean => troubles.some((each) => overlaps(each, span));
+
+export const overlapsStorm = ({ storm }: Setting, span: Span): boolean => storm !== undefined && overlaps(storm, span);
 
 export const ruleNamed = ({ rules }: Setting, name: string | undefined): KnownRule | undefined =>
   rules.find((rule) => rule.name === name);
@@ -109,7 +124,7 @@ export const messagesOn = ({ slack }: Sandbox) =>
 export function historiesOn(sandbox: Sandbox, setting: Setting, log: JiraLog): readonly History[] {
   const now = sandbox.clock.now();
   const titles = setting.work.flatMap((each) => each.titles);
-  const arrivals = messagesOn(sandbox).flatMap((message) => {
+  const inSlack = messagesOn(sandbox).flatMap((message) => {
     const first = message.history[0] ?? message;
     const [to, text] = [setting.readerOf(message.channel), JSON.stringify(first.blocks)];
     if (to === undefined || !titles.some((title) => text.includes(title))) return [];
@@ -117,6 +132,13 @@ export function historiesOn(sandbox: Sandbox, setting: Setting, log: JiraLog): r
     const asks = actionsOf(first).some((id) => /^accept(-all)?$/.test(id)) && !words.startsWith('Work item changed');
     return [{ to, at: message.postedAt, words, asks }];
   });
+  const { people } = sandbox.jira.directory();
+  const byEmail = sandbox.mail.all().flatMap(({ to: { accountId, address }, at, subject, text }) => {
+    const to = accountId ?? people.find(({ email }) => email === address)?.accountId;
+    const asks = text.includes('Accept or reassign in Jira') && !subject.startsWith('Work item changed');
+    return to !== undefined && asks ? [{ to, at, words: text, asks }] : [];
+  });
+  const arrivals = [...inSlack, ...byEmail];
 
   return setting.work.map((work) => {
     const own = arrivals.filter(({ words }) => work.titles.some((title) => words.includes(title)));
@@ -128,7 +150,7 @@ export function historiesOn(sandbox: Sandbox, setting: Setting, log: JiraLog): r
       shown,
       deeds: work.deeds.map((deed) => ({ ...deed, to: Math.min(deed.to, now) })).sort((a, b) => a.from - b.from),
       written: log.written.filter(({ id }) => id === work.id),
-      questions: own.filter(({ asks }) => asks).sort((a, b) => a.at - b.at),
+      questions: withoutCopies(own.filter(({ asks }) => asks).sort((a, b) => a.at - b.at)),
       remindedAt: own.find(({ words }) => words.includes('The time to start has passed. Move'))?.at,
       blindSpots: [undefined, ...shown].flatMap((before, index) =>
         blindSpotsAfter(before, shown[index]?.at ?? now, work, setting),
@@ -136,6 +158,12 @@ export function historiesOn(sandbox: Sandbox, setting: Setting, log: JiraLog): r
     };
   });
 }
+
+/** A person can get one question both in Slack and by email. */
+const withoutCopies = (questions: readonly Question[]): readonly Question[] =>
+  questions.filter(
+    ({ to, at }, index) => !questions.slice(0, index).some((each) => each.to === to && at - each.at < COPY_MS),
+  );
 
 /** Jira gets only the latest state. So an offer can stay unseen if one cause has made it, and a second has ended it. */
 function blindSpotsAfter(before: Shown | undefined, to: number, work: KnownWork, setting: Setting): readonly Span[] {

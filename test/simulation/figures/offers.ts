@@ -8,8 +8,10 @@ import {
   isTroubled,
   LAG_MS,
   overlaps,
+  overlapsStorm,
   type Question,
   ruleNamed,
+  SHORTEST_OFFER_MS,
   type Span,
   timeOfChange,
 } from './history';
@@ -34,7 +36,12 @@ type Answer = Fact & { readonly ask?: Offer | Question; readonly offer?: Offer }
 
 const keyOf = (shown?: Shown): string => [shown?.offeredTo, shown?.acceptBy, shown?.pool, shown?.rule].join();
 
-export function offersOf(history: History): readonly Offer[] {
+const knownOffers = new WeakMap<History, readonly Offer[]>();
+
+/** Answers refer to their offers by identity, so each history has one list. */
+export const offersOf = (history: History): readonly Offer[] => knownOffers.getOrInsertComputed(history, findOffers);
+
+function findOffers(history: History): readonly Offer[] {
   const { shown, now } = history;
   return shown.flatMap((each, index) => {
     const { offeredTo: to, acceptBy = 0 } = each;
@@ -67,43 +74,82 @@ function poolOfPage({ shown, setting, blindSpots }: History, at: number): Fact['
   return pool === undefined ? undefined : [pool];
 }
 
+/** Under faults, a page can arrive long after Baton has made it. */
 function timeOfPage({ setting, createdAt }: History, at: number): Span {
   const span = { from: at - LAG_MS, to: at };
-  return isTroubled(setting, span) || !setting.isAllInSlack ? { from: createdAt, to: at } : span;
+  return isTroubled(setting, span) ? { from: createdAt, to: at } : span;
 }
 
-const wasDisturbed = ({ deeds, setting }: History, span: Span): boolean =>
-  deeds.some((deed) => overlaps(deed, span)) || setting.changes.some((at) => contains(span, at));
+/** What may have ended an offer early, or restarted the paging. */
+const disturbancesOf = ({ deeds, setting }: History): readonly Span[] => [
+  ...deeds,
+  ...setting.changes.map((at) => ({ from: at, to: at })),
+];
 
-/** A person's first question is an offer. A later one is a repeat, unless something may have restarted the paging. */
+const wasDisturbed = (history: History, span: Span): boolean =>
+  disturbancesOf(history).some((each) => overlaps(each, span));
+
+/** A person's first question is an offer. A later one is a repeat, but each disturbance may restart the paging once. */
 function offersByPaging(history: History): readonly Fact[] {
   const offers = offersOf(history);
-  const pages = pagesOf(history);
-  return pages.flatMap(({ to, at }, index) => {
-    const earlier = [
-      ...pages.slice(0, index).flatMap((page) => (page.to === to ? [page.at] : [])),
-      ...offers.flatMap((offer) => (offer.to === to && offer.made.from <= at ? [offer.made.from] : [])),
-    ];
-    if (earlier.length > 0 && !wasDisturbed(history, { from: Math.max(...earlier), to: at })) return [];
-    return [{ isSure: earlier.length === 0, pools: poolOfPage(history, at), person: to, at: timeOfPage(history, at) }];
+  return [...Map.groupBy(pagesOf(history), ({ to }) => to)].flatMap(([person, pages]) => {
+    const asks = pages.map((page, index) => {
+      const earlier = [
+        ...pages.slice(0, index).map(({ at }) => at),
+        ...offers.flatMap(({ to, made }) => (to === person && made.from <= page.at ? [made.from] : [])),
+      ];
+      const fact = { isSure: false, person, pools: poolOfPage(history, page.at), at: timeOfPage(history, page.at) };
+      return { fact, gap: earlier.length === 0 ? undefined : { from: Math.max(...earlier), to: page.at } };
+    });
+    const firsts = asks.flatMap(({ fact, gap }) => (gap === undefined ? [{ ...fact, isSure: true }] : []));
+    const repeatsAfter = (cause: Span) => asks.flatMap(({ fact, gap }) => (gap && overlaps(cause, gap) ? [fact] : []));
+    const byCause = disturbancesOf(history)
+      .map(repeatsAfter)
+      .filter((facts) => facts.length > 0);
+    const disturbed = [...new Set(byCause.flat())];
+    return [...firsts, ...(disturbed.length <= byCause.length ? disturbed : byCause.map(oneOf))];
   });
 }
 
-/** While on-call work has no offer in Jira, paging may have asked members where no one has looked. */
-function unseenPages({ shown, setting, now, questions }: History): readonly Fact[] {
-  if (setting.isAllInSlack) return [];
-  return shown.flatMap((each, index) => {
-    const rule = ruleNamed(setting, each.rule);
+/** One possible fact in place of several, of which at most one counts. */
+const oneOf = (facts: readonly Fact[]): Fact => ({
+  isSure: false,
+  person: facts[0]?.person,
+  pools: facts.every(({ pools }) => pools !== undefined) ? facts.flatMap(({ pools = [] }) => pools) : undefined,
+  at: { from: Math.min(...facts.map(({ at }) => at.from)), to: Math.max(...facts.map(({ at }) => at.to)) },
+});
+
+/** The times in which Jira showed the same, and no one did anything. Each begins at the value before it. */
+function stretchesOf(history: History): readonly (Span & { readonly shown: Shown })[] {
+  const { shown, now } = history;
+  const disturbances = disturbancesOf(history);
+  const firsts = shown.flatMap((each, index) => {
+    const before = shown[index - 1];
+    const isSame = keyOf(before) === keyOf(each) && before?.state === each.state;
+    const span = { from: before?.at ?? each.at, to: each.at };
+    return isSame && !disturbances.some(({ from }) => contains(span, from)) ? [] : [{ from: span.from, shown: each }];
+  });
+  return firsts.map((first, index) => ({ ...first, to: firsts[index + 1]?.shown.at ?? now }));
+}
+
+/** While on-call work has no offer in Jira, paging may have asked members without a message in sight. */
+function unseenPages(history: History): readonly Fact[] {
+  const { setting, questions } = history;
+  return stretchesOf(history).flatMap(({ shown, ...at }) => {
+    const rule = ruleNamed(setting, shown.rule);
     const pool = setting.pools.find(({ name }) => name === rule?.pool);
-    if (!rule?.isOnCall || pool === undefined || each.offeredTo !== undefined || each.state === 'closed') return [];
-    const at = { from: shown[index - 1]?.at ?? each.at, to: shown[index + 1]?.at ?? now };
+    if (!rule?.isOnCall || pool === undefined || shown.offeredTo !== undefined || shown.state === 'closed') return [];
     return [...new Set([...pool.members, ...pool.formerMembers])]
-      .filter((person) => !questions.some((seen) => seen.to === person && contains({ ...at, from: each.at }, seen.at)))
-      .map((person) => ({ isSure: false, pools: [pool.name], person, at }));
+      .filter((person) => !questions.some((seen) => seen.to === person && contains({ ...at, from: shown.at }, seen.at)))
+      .flatMap((person) => {
+        const to = setting.isReachable(person) ? Math.min(at.to, setting.storm?.to ?? 0) : at.to;
+        return to < at.from ? [] : [{ isSure: false, pools: [pool.name], person, at: { ...at, to } }];
+      });
   });
 }
 
-const unseenOffers = ({ blindSpots }: History): readonly Fact[] => blindSpots.map((at) => ({ isSure: false, at }));
+const unseenOffers = ({ blindSpots, pools }: History): readonly Fact[] =>
+  blindSpots.map((at) => ({ isSure: false, pools, at }));
 
 export function offered(history: History): readonly Fact[] {
   const lateYeses = accepted(history).filter(({ offer, at }) => offer === undefined || offer.acceptBy <= at.to);
@@ -133,9 +179,10 @@ function toAnswer(history: History, deed: Deed): Answer {
     const isOnCall = ruleNamed(setting, last.shown.rule)?.isOnCall;
     return { ...about, offer: last, pools: [last.shown.pool], dated: last.made, since: last.made, isOnCall };
   }
-  if (about.ask === undefined || !setting.isAllInSlack) {
+  const mayHaveOtherAsk = unseenPages(history).some(({ person, at }) => person === deed.by && at.from <= deed.to);
+  if (about.ask === undefined || mayHaveOtherAsk || overlapsStorm(setting, deed)) {
     const since = { from: createdAt, to: deed.to };
-    return { ...about, dated: since, since };
+    return { ...about, pools: history.pools, dated: since, since };
   }
 
   const pagePools = lastPage === undefined ? [] : poolOfPage(history, lastPage.at);
@@ -157,15 +204,15 @@ function oncePerAsk(history: History, answers: readonly Answer[]): readonly Answ
     if (answer !== first) return [];
 
     const at = { from: answer.at.from, to: Math.max(...[answer, ...others].map((each) => each.at.to)) };
-    const mayBeUnseen = unseen.some(
+    const hasUnseenAsk = unseen.some(
       (offer) =>
         (offer.person ?? answer.person) === answer.person &&
         offer.at.from <= Math.max(...alike.map((each) => each.at.from)) &&
         offer.at.to >= at.from,
     );
-    if (!mayBeUnseen) return sure === undefined && answer.ask !== undefined ? [{ ...answer, at }] : [];
+    if (!hasUnseenAsk) return sure === undefined && answer.ask !== undefined ? [{ ...answer, at }] : [];
     const since = { from: history.createdAt, to: at.to };
-    return [{ isSure: false, person: answer.person, at, dated: since, since }];
+    return [{ isSure: false, pools: history.pools, person: answer.person, at, dated: since, since }];
   });
 }
 
@@ -245,7 +292,7 @@ function endingByTime({ questions }: History, offer: Offer, next: Shown): 'misse
 
 const endedAs = (history: History, outcome: 'missed' | 'moved'): readonly Fact[] => [
   ...endingsOf(history).flatMap(({ fact, may }) => (may.includes(outcome) ? [fact] : [])),
-  ...unseenOffers(history),
+  ...unseenOffers(history).filter(({ at }) => outcome === 'moved' || at.to - at.from >= SHORTEST_OFFER_MS),
 ];
 
 export const missed = (history: History): readonly Fact[] => endedAs(history, 'missed');

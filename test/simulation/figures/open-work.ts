@@ -1,16 +1,25 @@
 import type { WorkItemView } from '../../../sandbox/jira/jira';
-import type { MemberView } from '../../../src/assignments/settings/contract';
-import type { LoadView, WaitingItem } from '../../../src/assignments/team-load/contract';
-import { compare, exactly, type Range, rangeOf } from './bounds';
-import { type History, type KnownPool, ruleNamed, type Setting } from './history';
+import type { LoadView } from '../../../src/assignments/team-load/contract';
+import { APP } from '../cast';
+import { type Range, rangeOf } from './bounds';
+import {
+  type DeedKind,
+  type History,
+  isSurely,
+  isTroubled,
+  type KnownPool,
+  LAG_MS,
+  ruleNamed,
+  type Setting,
+} from './history';
 import { propertyIn } from './jira-log';
 
 /** Counts a pool's open and waiting work from one look at Jira. */
 
 export type Look = { readonly at: number; readonly items: readonly WorkItemView[] };
 
-type NumbersOf<T> = { [Name in keyof T]-?: NonNullable<T[Name]> extends number ? Name : never }[keyof T];
-type Progress = NonNullable<LoadView['progress']>[string];
+export type UnroutedReason = 'routable' | 'released' | 'withoutRule';
+export type Progress = NonNullable<LoadView['progress']>[string];
 
 /** Whether a work item counts toward a figure. */
 type Verdict = 'yes' | 'maybe' | 'no';
@@ -24,6 +33,11 @@ type Item = WorkItemView & {
   readonly people: readonly (string | undefined)[];
   readonly history?: History;
 };
+
+/** After one of these, the work has a holder who has agreed to it, or was released. Baton then looks for no one. */
+const SETTLING: readonly DeedKind[] = ['accept', 'start', 'assign in Jira'];
+/** Any of these may have ended a search, or left the work unassigned. */
+const RELEASING: readonly DeedKind[] = ['assign in Jira', 'edit', 'decline'];
 
 export type OpenWork = ReturnType<typeof openWorkIn>;
 
@@ -70,94 +84,132 @@ export function openWorkIn({ at, items: all }: Look, setting: Setting, histories
     return verdictOf(shown?.state === 'in-progress', statusCategory === 'indeterminate' && shown?.state !== 'claimed');
   }
 
+  /** Whether no fault, switch, or absence has touched the work item. */
+  const isUndisturbed = ({ created }: Item): boolean =>
+    !isTroubled(setting, { from: created, to: at }) && setting.changes.every((changedAt) => changedAt < created);
+
+  /** Whether the work is where its first rule put it, as no one has done anything to it. */
+  const isUntouched = ({ history, created }: Item): boolean =>
+    history?.isRoutedAtOnce === true && history.deeds.length === 0 && setting.changes.every((each) => each < created);
+
+  /** The last deed, if Baton has surely heard of it and nothing can have happened since. */
+  function settledBy(item: Item): readonly DeedKind[] | undefined {
+    const last = item.history?.deeds.findLast(({ kinds }) => kinds[0] !== 'drift');
+    const isSettling = last !== undefined && SETTLING.some((kind) => isSurely(last, kind));
+    const hasShifts = setting.pools.some(({ hours, ownHours }) => hours !== undefined || ownHours.size > 0);
+    const isPlain = ruleNamed(setting, item.shown?.rule)?.isOnCall === false && !hasShifts && !hasChangedRule(item);
+    return isSettling && isPlain && isUndisturbed(item) ? last.kinds : undefined;
+  }
+
+  function hasChangedRule(item: Item): boolean {
+    const rules = [...(item.history?.shown ?? []).map(({ rule }) => rule), setting.ruleFor(item)?.name];
+    return new Set(rules).size > 1;
+  }
+
   /** Jira shows an offer. It doesn't show whether other work waits, was released, or is being passed on. */
   function isWaitingIn({ name }: KnownPool, item: Item): Verdict {
-    const { shown, isKnown, isOpen, history } = item;
+    const { shown, isKnown, isOpen } = item;
     if (!isKnown) return 'maybe';
     if (!isOpen || shown?.pool === undefined) return 'no';
     if (shown.offeredTo !== undefined) return verdictOf(shown.pool === name, false);
-    const isUntouched = history?.isRoutedAtOnce === true && history.deeds.length === 0 && setting.changes.length === 0;
-    return verdictOf(isUntouched && shown.state === 'unassigned' && shown.pool === name, true);
+    const { pool, fallbackPool } = ruleNamed(setting, shown.rule) ?? {};
+    const isPossible = [shown.pool, pool, fallbackPool].includes(name) && settledBy(item) === undefined;
+    return verdictOf(isUntouched(item) && shown.state === 'unassigned' && shown.pool === name, isPossible);
   }
 
-  const isUnassigned = ({ isOpen, assignee, shown }: Item): boolean => isOpen && !assignee && !shown?.offeredTo;
+  function isNotYetIn({ name }: KnownPool, item: Item): Verdict {
+    const held = item.isOpen ? setting.heldBack(item) : undefined;
+    const isPossible = !item.isKnown || (held !== undefined && (held.pool ?? name) === name);
+    return verdictOf(item.isKnown && held?.pool === name, isPossible);
+  }
+
+  /** Held work is overdue once its time to start has passed, or the time to accept of a pool that it has come to. */
+  function isOverdueIn({ name }: KnownPool, item: Item): Verdict {
+    const { shown, isKnown, isOpen, assignee, history, statusCategory } = item;
+    if (!isKnown) return 'maybe';
+    if (!isOpen || assignee === undefined || shown === undefined || setting.waitsForOthers(item)) return 'no';
+    if (hasChangedRule(item)) return 'maybe';
+    const hasTimeToStart = ruleNamed(setting, shown.rule)?.startMinutes !== undefined;
+    const wasReminded = (history?.remindedAt ?? at) < at && history?.written.length === 1;
+    const isSure = wasReminded && statusCategory === 'new' && shown.pool === name && settledBy(item)?.[0] === 'accept';
+    const mayCount = !isUndisturbed(item) || (shown.pool === name && statusCategory === 'new');
+    return verdictOf(isSure, hasTimeToStart && mayCount);
+  }
+
+  /** The reasons for which Baton may not be routing unassigned work, and whether one of them surely holds. */
+  function unroutedAs(item: Item): { readonly reasons: readonly UnroutedReason[]; readonly isSure: boolean } {
+    const { shown, history, isKnown } = item;
+    if (isKnown && (shown?.offeredTo !== undefined || (shown?.pool !== undefined && isUntouched(item))))
+      return { reasons: [], isSure: false };
+    if (settledBy(item)?.includes('unassign')) return { reasons: ['released'], isSure: true };
+    const held = setting.heldBack(item);
+    if (isKnown && held?.pool !== undefined) return { reasons: [], isSure: false };
+    // Baton writes its property as soon as it routes a work item.
+    const isNeverRouted = !history?.shown.length && !history?.wasOutOfReach && held === undefined;
+    if (!isNeverRouted) return { reasons: ['routable', 'released', 'withoutRule'], isSure: false };
+    const reason = setting.ruleFor(item)?.isLive ? 'routable' : 'withoutRule';
+    const mayBeReleased = history?.deeds.some(({ kinds }) => kinds.some((kind) => RELEASING.includes(kind)));
+    return { reasons: mayBeReleased ? [reason, 'released'] : [reason], isSure: true };
+  }
+
+  /** Unrouted work is found by a search in Jira, as the viewer or as the app. Without `reason`, all of it counts. */
+  function unrouted({ name, spaces }: KnownPool, { viewer = APP, space, reason }: UnroutedQuery = {}): Range {
+    const found = items.filter((item) => {
+      const isInSpace = (space ? [space] : spaces).some((key) => item.key.startsWith(`${key}-`));
+      const isForPool = (setting.ruleFor(item)?.pool ?? name) === name;
+      return item.isOpen && item.assignee === undefined && item.readers.includes(viewer) && isInSpace && isForPool;
+    });
+    return rangeOf(
+      found.map(unroutedAs).flatMap(({ reasons, isSure }) => {
+        if (reason === undefined) return reasons.length > 0 ? [{ isSure }] : [];
+        return reasons.includes(reason) ? [{ isSure: isSure && reasons.length === 1 }] : [];
+      }),
+    );
+  }
+
+  /** When the wait began. Untouched work has waited since Baton first looked at it. */
+  function waitingSince(item: Item): Range {
+    const { created, history } = item;
+    const isPlain = item.isKnown && isUntouched(item);
+    const firstLookAt = isUndisturbed(item) ? created + LAG_MS : history?.shown[0]?.at;
+    return { min: created, max: (isPlain ? firstLookAt : undefined) ?? at };
+  }
+
+  /** When the longest wait began, among the work items that count. */
+  function oldestSince(judge: (item: Item) => Verdict): Range {
+    const sinceOf = (verdict: Verdict) => items.filter((item) => judge(item) === verdict).map(waitingSince);
+    const [sure, possible] = [sinceOf('yes'), sinceOf('maybe')];
+    const starts = [...sure, ...possible].map(({ min }) => min);
+    return {
+      min: Math.min(...starts, ...deleted.map(({ createdAt }) => createdAt)),
+      max: Math.min(at, ...sure.map(({ max }) => max)),
+    };
+  }
+
   const isOffered = ({ isKnown, shown }: Item): boolean => isKnown && shown?.offeredTo !== undefined;
+  const isUnofferedIn = (pool: KnownPool, item: Item): Verdict =>
+    isOffered(item) ? 'no' : weakened(isWaitingIn(pool, item), isLoadOf([], item));
 
   return {
     items,
     isWaitingIn,
+    isNotYetIn,
+    waitingSince,
+    unrouted,
     open: (people: readonly string[]) => count((item) => isLoadOf(people, item)),
     progress: (person: string, progress: keyof Progress) => count((item) => hasProgress(person, progress, item)),
     offered: (pool: KnownPool) =>
       count((item) => (isOffered(item) || isLoadOf([], item) === 'maybe' ? isWaitingIn(pool, item) : 'no')),
-    unoffered: (pool: KnownPool) =>
-      count((item) => (isOffered(item) ? 'no' : weakened(isWaitingIn(pool, item), isLoadOf([], item)))),
-    notYet: ({ name }: KnownPool) =>
-      count((item) => {
-        const held = item.isOpen ? setting.heldBack(item) : undefined;
-        return verdictOf(item.isKnown && held?.pool === name, !item.isKnown || held !== undefined);
-      }),
-    overdue: () =>
-      count(({ isKnown, isOpen, assignee, shown }) => verdictOf(false, !isKnown || (isOpen && !!assignee && !!shown))),
-    unrouted: () => count((item) => verdictOf(false, isUnassigned(item) || !item.isKnown)),
+    unoffered: (pool: KnownPool) => count((item) => isUnofferedIn(pool, item)),
+    unofferedSince: (pool: KnownPool) => oldestSince((item) => isUnofferedIn(pool, item)),
+    notYet: (pool: KnownPool) => count((item) => isNotYetIn(pool, item)),
+    notYetSince: (pool: KnownPool) => oldestSince((item) => isNotYetIn(pool, item)),
+    overdue: (pool: KnownPool) => count((item) => isOverdueIn(pool, item)),
   };
 }
+
+type UnroutedQuery = { readonly viewer?: string; readonly space?: string; readonly reason?: UnroutedReason };
 
 /** Work that may be suggested for someone isn't surely without a person. */
 const weakened = (verdict: Verdict, isSuggested: Verdict): Verdict =>
   verdict === 'yes' && isSuggested === 'maybe' ? 'maybe' : verdict;
-
-/** A new figure of the page doesn't compile until it has a line in one of these tables. */
-export function checkOpenWork(view: LoadView, work: OpenWork, pool: KnownPool, viewer: string, now: number): string[] {
-  const ofMember = ({ id, ...member }: MemberView): Record<NumbersOf<MemberView>, readonly string[]> => ({
-    open: compare(`the open work of ${id}`, member.open, work.open([id])),
-    capacity: compare(`the capacity of ${id}`, member.capacity, exactly(pool.capacity)),
-    sharePercent: compare(`the share of ${id}`, member.sharePercent, exactly(100)),
-    backAt: compare(`the return of ${id}`, member.backAt ?? now, { min: now, max: Number.POSITIVE_INFINITY }),
-  });
-  const ofProgress = (id: string, shown?: Progress): Record<keyof Progress, readonly string[]> => ({
-    inProgress: compare(`the started work of ${id}`, shown?.inProgress ?? 0, work.progress(id, 'inProgress')),
-    blocked: compare(`the blocked work of ${id}`, shown?.blocked ?? 0, work.progress(id, 'blocked')),
-  });
-  function ofWaiting({
-    id,
-    key,
-    ageMs,
-    offerEndsAt = 0,
-  }: WaitingItem): Record<NumbersOf<WaitingItem>, readonly string[]> {
-    const { created = 0, shown, isKnown } = work.items.find((item) => item.id === id) ?? {};
-    return {
-      ageMs: compare(`the age of ${key}`, ageMs, { min: 0, max: now - created }),
-      offerEndsAt: isKnown ? compare(`the deadline of ${key}`, offerEndsAt, exactly(shown?.acceptBy ?? 0)) : [],
-    };
-  }
-  const listings = work.items
-    .filter(({ readers }) => readers.includes(viewer))
-    .flatMap((item) => {
-      const verdict = work.isWaitingIn(pool, item);
-      const times = view.waiting.filter(({ id }) => id === item.id).length;
-      return compare(`the rows of ${item.key}`, times, {
-        min: Number(verdict === 'yes'),
-        max: Number(verdict !== 'no'),
-      });
-    });
-  const oldest = Math.min(...work.items.map(({ created }) => created));
-
-  const checks: Record<keyof LoadView, readonly string[]> = {
-    pool: [
-      ...compare('the number of members', view.pool.members.length, exactly(pool.members.length)),
-      ...view.pool.members.flatMap((member) => Object.values(ofMember(member)).flat()),
-    ],
-    openCount: compare('the open work', view.openCount, work.open(pool.members)),
-    progress: pool.members.flatMap((id) => Object.values(ofProgress(id, view.progress?.[id])).flat()),
-    waiting: [...listings, ...view.waiting.flatMap((item) => Object.values(ofWaiting(item)).flat())],
-    isWaitingCut: view.isWaitingCut ? ['the waiting work is cut short'] : [],
-    notYet: [
-      ...compare('the rows under “not yet”', view.notYet?.items.length ?? 0, { min: 0, max: view.notYet?.count ?? 0 }),
-      ...(view.notYet?.items ?? []).flatMap((item) => Object.values(ofWaiting(item)).flat()),
-      ...compare('the work under “not yet”', view.notYet?.count ?? 0, work.notYet(pool)),
-      ...(view.notYet ? compare('the start of that wait', view.notYet.oldestSince, { min: oldest, max: now }) : []),
-    ],
-  };
-  return Object.values(checks).flat();
-}

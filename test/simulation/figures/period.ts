@@ -1,5 +1,18 @@
 import type { PeriodFigures, RoutingFigures, Timing } from '../../../src/assignments/team-load/contract';
-import { compare, exactly, type Fact, factsIn, type Range, rangeOf, type Scope, timingOf } from './bounds';
+import {
+  checkEach,
+  compare,
+  exactly,
+  type Fact,
+  factsIn,
+  keysOf,
+  NO_FIGURE,
+  type Range,
+  rangeOf,
+  type Scope,
+  timingOf,
+  within,
+} from './bounds';
 import type { History, KnownPool } from './history';
 import { accepted, declined, missed, moved, offered } from './offers';
 import { handOvers, overrides, repairs, startedInTime, startedLate, toAccept, toRoute, toStart } from './work';
@@ -31,9 +44,9 @@ const TIMES: Record<TimedFigure, (history: History) => readonly Fact[]> = {
 };
 const PER_PERSON: readonly Figure[] = ['offers', 'accepted', 'declined', 'missed', 'moved', 'toAnswer'];
 
-export const keysOf = <Key extends string>(table: Record<Key, unknown>) => Object.keys(table) as Key[];
-
 export type Expected = {
+  /** How often each figure counts in the scope. */
+  counts(scope: Scope): Readonly<Record<string, Range>>;
   count(name: CountedFigure, scope: Scope): Range;
   timing(name: TimedFigure, scope: Scope): Record<keyof Timing, Range>;
 };
@@ -43,6 +56,8 @@ export function expectedFrom(histories: readonly History[]): Expected {
   const factsOf = (name: Figure, scope: Scope): readonly Fact[] =>
     scope.person === undefined || PER_PERSON.includes(name) ? factsIn(scope, all.get(name) ?? []) : [];
   return {
+    counts: (scope) =>
+      Object.fromEntries(keysOf({ ...COUNTS, ...TIMES }).map((name) => [name, rangeOf(factsOf(name, scope))])),
     count: (name, scope) => rangeOf(factsOf(name, scope)),
     timing: (name, scope) => timingOf(scope.pool, factsOf(name, scope)),
   };
@@ -58,40 +73,62 @@ export function dateFormatter(timeZone: string): Scope['dateOf'] {
   };
 }
 
-function compareFigures(shown: Partial<RoutingFigures>, expected: Expected, scope: Scope): readonly string[] {
+type Row = Partial<RoutingFigures & { date: string; id: string }>;
+
+function compareFigures(shown: Row, expected: Expected, scope: Scope): readonly string[] {
   const { offers = 0, accepted = 0, declined = 0, missed = 0, moved = 0 } = shown;
+  function compareTiming(name: TimedFigure): readonly string[] {
+    const [timing, ranges] = [shown[name], expected.timing(name, scope)];
+    if (timing === undefined) return compare(`${name}.count`, 0, ranges.count);
+    return checkEach(
+      timing,
+      tableOf(ranges, (part) => compare(`${name}.${part}`, timing[part], ranges[part])),
+    );
+  }
   return [
-    ...keysOf(COUNTS).flatMap((name) => compare(name, shown[name] ?? 0, expected.count(name, scope))),
-    ...keysOf(TIMES).flatMap((name) => {
-      const [timing, ranges] = [shown[name], expected.timing(name, scope)];
-      if (timing === undefined) return compare(`${name}.count`, 0, ranges.count);
-      return keysOf(ranges).flatMap((part) => compare(`${name}.${part}`, timing[part], ranges[part]));
+    ...checkEach(shown, {
+      ...tableOf(COUNTS, (name) => compare(name, shown[name] ?? 0, expected.count(name, scope))),
+      ...tableOf(TIMES, compareTiming),
+      date: NO_FIGURE,
+      id: NO_FIGURE,
     }),
     ...compare('the number of outcomes', accepted + declined + missed + moved, { min: 0, max: offers }),
   ];
 }
 
+const tableOf = <Key extends string>(keys: Record<Key, unknown>, check: (key: Key) => readonly string[]) =>
+  Object.fromEntries(keysOf(keys).map((key) => [key, check(key)])) as Record<Key, readonly string[]>;
+
+/** The whole period that the page shows. */
+export function scopeOf({ days, timeZone, countedUntil }: PeriodFigures, pool: KnownPool, now: number): Scope {
+  const dateOf = dateFormatter(timeZone);
+  return {
+    pool,
+    first: days[0]?.date ?? '',
+    last: dateOf(now),
+    counted: { from: countedUntil ?? now, to: now },
+    dateOf,
+  };
+}
+
 export function checkPeriod(shown: PeriodFigures, expected: Expected, pool: KnownPool, now: number): readonly string[] {
   const { total, days, people, countedUntil = now, timeZone } = shown;
-  const dateOf = dateFormatter(timeZone);
-  const counted = { from: countedUntil, to: now };
-  const scope = { pool, first: days[0]?.date ?? '', last: dateOf(now), counted, dateOf };
-  const within = (name: string, texts: readonly string[]) => texts.map((text) => `${name}: ${text}`);
+  const scope = scopeOf(shown, pool, now);
   const persons = new Set([...pool.members, ...pool.formerMembers, ...people.map(({ id }) => id)]);
 
-  const checks: Record<keyof PeriodFigures, readonly string[]> = {
-    timeZone: pool.hours === undefined ? [] : compare('its offset', offsetOf(timeZone, now), offsetIn(pool)),
+  return checkEach(shown, {
+    timeZone:
+      pool.hours === undefined ? [] : compare('the time zone’s offset', offsetOf(timeZone, now), offsetIn(pool)),
     // The site has been at rest for days.
     countedUntil: compare('the uncounted time', now - countedUntil, exactly(0)),
-    total: compareFigures(total, expected, scope),
+    total: within('total', compareFigures(total, expected, scope)),
     days: days.flatMap((day) =>
       within(day.date, compareFigures(day, expected, { ...scope, first: day.date, last: day.date })),
     ),
     people: [...persons].flatMap((person) =>
       within(person, compareFigures(people.find(({ id }) => id === person) ?? {}, expected, { ...scope, person })),
     ),
-  };
-  return Object.entries(checks).flatMap(([name, texts]) => within(name, texts));
+  });
 }
 
 const offsetIn = ({ hours }: KnownPool): Range => exactly(hours?.utcOffsetMs ?? 0);

@@ -1,13 +1,16 @@
 import type { Sandbox } from '../../../sandbox/sandbox';
 import type { Answer } from '../../../src/app/contract';
 import type { LoadView, PeriodFigures } from '../../../src/assignments/team-load/contract';
+import type { UnroutedView } from '../../../src/assignments/unrouted/contract';
 import { MINUTE_MS } from '../../../src/base/shared/durations';
 import { wordsOf } from '../../support/slack-reading';
+import { exactly, type Range, within } from './bounds';
 import { contains, historiesOn, type KnownPool, messagesOn, type Setting } from './history';
 import type { JiraLog } from './jira-log';
-import { checkOpenWork, type Look, openWorkIn } from './open-work';
-import { checkPeriod, dateFormatter, expectedFrom } from './period';
-import { checkSummary } from './summary';
+import { type Look, type OpenWork, openWorkIn } from './open-work';
+import { checkLoad, checkUnrouted } from './page';
+import { checkPeriod, dateFormatter, expectedFrom, scopeOf } from './period';
+import { type Arrival, checkArrival, checkSummary } from './summary';
 
 /**
  * Every figure of Team load, and of the lead's summary, agrees with a second computation. That knows only the setup,
@@ -22,9 +25,13 @@ type Site = {
   readonly viewer: string;
   /** The beginnings of the working days whose summaries are read, in order. */
   readonly mornings: readonly number[];
+  /** Set on a calm day, on which every count has to be known exactly, and above zero in some pool. */
+  readonly isExact?: boolean;
 };
 
 const DAYS = 14;
+/** When the day of a pool without working hours begins. */
+const DEFAULT_MORNING = 9 * 60;
 const BETWEEN_LOOKS_MS = 15_000;
 /** Lets the work that a jump of the clock has made due come to rest. */
 const SETTLE_MS = 4 * MINUTE_MS;
@@ -50,28 +57,77 @@ async function checkAll(site: Site): Promise<readonly string[]> {
 
   const histories = historiesOn(sandbox, setting, log);
   const expected = expectedFrom(histories);
-  const summaries = messagesOn(sandbox).filter(({ postedAt }) =>
-    site.mornings.some((morning) => contains({ from: morning, to: morning + MINUTE_MS + SUMMARIES_MS }, postedAt)),
-  );
+  const arrivals = summariesOn(sandbox);
+  const counts: Counts[] = [];
   for (const pool of setting.pools) {
     const period = await read<PeriodFigures>(site, 'load/figures', pool);
+    const now = sandbox.clock.now();
+    broken.push(...within(pool.name, checkPeriod(period, expected, pool, now)));
+    const mornings = site.mornings.filter((at) => isMorningOf(pool, period.timeZone, at));
+    counts.push({
+      ...expected.counts(scopeOf(period, pool, now)),
+      ...countsOf(openWorkIn(lookAt(sandbox), setting, histories), pool),
+      mornings: exactly(mornings.length),
+    });
+
     const dateOf = dateFormatter(period.timeZone);
-    broken.push(...checkPeriod(period, expected, pool, sandbox.clock.now()).map((text) => `${pool.name}: ${text}`));
-    for (const message of summaries.filter(({ text }) => text.startsWith(`Team summary: ${pool.name}`))) {
-      const { postedAt } = message;
-      const near = looks.filter(({ at }) => Math.abs(at - postedAt) <= 2 * MINUTE_MS);
-      const summary = { words: wordsOf(message), postedAt, pool, expected, dateOf };
-      const work = near.map((look) => openWorkIn(look, setting, histories));
-      const texts = checkSummary({ ...summary, looks: work, accountOf: (name) => accountNamed(sandbox, name) });
-      broken.push(
-        ...texts.map(
-          (text) => `${pool.name}: the summary of ${dateOf(postedAt)}: ${text}, in ${JSON.stringify(summary.words)}`,
-        ),
+    for (const at of mornings) {
+      const span = { from: at - MINUTE_MS, to: at + MINUTE_MS + SUMMARIES_MS };
+      const work = looks.filter((look) => contains(span, look.at)).map((look) => openWorkIn(look, setting, histories));
+      const morning = {
+        at,
+        pool,
+        expected,
+        dateOf,
+        looks: work,
+        accountOf: (name: string) => accountNamed(sandbox, name),
+      };
+      const own = arrivals.filter(
+        (each) => contains(span, each.at) && each.words.startsWith(`Team summary: ${pool.name}`),
       );
+      const texts = [
+        ...checkArrival(morning, own.length > 0),
+        ...own.flatMap((each) =>
+          checkSummary(morning, each).map((text) => `${text}, in ${JSON.stringify(each.words)}`),
+        ),
+      ];
+      broken.push(...within(`${pool.name}: the summary of ${dateOf(at)}`, texts));
     }
   }
-  return broken.map((text) => `figures: ${text}`);
+  return within('figures', [...broken, ...(site.isExact ? checkExact(counts) : [])]);
 }
+
+const summariesOn = (sandbox: Sandbox): readonly Arrival[] => [
+  ...messagesOn(sandbox).flatMap((message) =>
+    message.text.startsWith('Team summary') ? [{ at: message.postedAt, words: wordsOf(message) }] : [],
+  ),
+  ...sandbox.mail.all().map(({ at, subject, text }) => ({ at, words: `${subject}\n${text}` })),
+];
+
+function isMorningOf({ hours }: KnownPool, timeZone: string, at: number): boolean {
+  const { hour, minute } = Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(timeZone);
+  return hour * 60 + minute === (hours?.from ?? DEFAULT_MORNING);
+}
+
+type Counts = Readonly<Record<string, Range>>;
+
+const countsOf = (work: OpenWork, pool: KnownPool): Counts => ({
+  open: work.open(pool.members),
+  waiting: work.unoffered(pool),
+  notYet: work.notYet(pool),
+  overdue: work.overdue(pool),
+  routable: work.unrouted(pool, { reason: 'routable' }),
+  released: work.unrouted(pool, { reason: 'released' }),
+  withoutRule: work.unrouted(pool, { reason: 'withoutRule' }),
+});
+
+/** A range would let a wrong count pass, and so would a figure that is zero everywhere. */
+const checkExact = (ofPools: readonly Counts[]): readonly string[] =>
+  Object.keys(ofPools[0] ?? {}).flatMap((name) => {
+    const ranges = ofPools.flatMap((counts) => counts[name] ?? []);
+    if (ranges.some(({ min, max }) => min < max)) return [`${name} isn’t known exactly: ${JSON.stringify(ranges)}`];
+    return ranges.some(({ min }) => min > 0) ? [] : [`nothing counts as ${name}`];
+  });
 
 const lookAt = ({ jira, clock }: Sandbox): Look => ({ at: clock.now(), items: jira.workItems() });
 
@@ -104,8 +160,12 @@ async function checkPages(site: Site): Promise<readonly string[]> {
   const work = openWorkIn(look, setting, historiesOn(sandbox, setting, log));
   const broken: string[] = [];
   for (const pool of setting.pools) {
-    const texts = checkOpenWork(await read<LoadView>(site, 'load/now', pool), work, pool, viewer, look.at);
-    broken.push(...texts.map((text) => `${pool.name} on ${new Date(look.at).toISOString().slice(0, 10)}: ${text}`));
+    const page = { work, pool, viewer, now: look.at };
+    const texts = [
+      ...checkLoad(await read<LoadView>(site, 'load/now', pool), page),
+      ...checkUnrouted(await read<UnroutedView>(site, 'unrouted/count', pool), page),
+    ];
+    broken.push(...within(`${pool.name} on ${new Date(look.at).toISOString().slice(0, 10)}`, texts));
   }
   return broken;
 }

@@ -24,7 +24,8 @@ const shownBefore = ({ shown }: History, at: number): Shown | undefined => shown
 function factAt(history: History, at: Span, isSure = false): Fact {
   const { shown, setting, blindSpots } = history;
   const known = shown.filter((each, index) => each.pool !== undefined && timeOfChange(history, index).from <= at.to);
-  if (known.length === 0 || (!isSure && blindSpots.some(({ from }) => from <= at.to))) return { isSure: false, at };
+  if (known.length === 0 || (!isSure && blindSpots.some(({ from }) => from <= at.to)))
+    return { isSure: false, pools: history.pools, at };
   const [isOnCall, ...others] = new Set(known.map(({ rule }) => ruleNamed(setting, rule)?.isOnCall));
   return { isSure, at, pools: known.map(({ pool }) => pool), isOnCall: others.length === 0 ? isOnCall : undefined };
 }
@@ -126,7 +127,8 @@ export function startedInTime(history: History): readonly Fact[] {
 export function startedLate(history: History): readonly Fact[] {
   const { written, remindedAt, createdAt, now } = history;
   if (timesToStartOf(history).length === 0) return [];
-  const holders = [...written, ...deedsOf(history, 'assign in Jira'), ...deedsOf(history, 'edit')].length;
+  const changesOfHands = [...written, ...deedsOf(history, 'assign in Jira'), ...deedsOf(history, 'edit')];
+  const holders = changesOfHands.length - startedInTime(history).filter(({ isSure }) => isSure).length;
   const possible = Array.from({ length: holders }, () => factAt(history, { from: createdAt, to: now }));
   const isSure = remindedAt !== undefined && isSurelyRouted(history) && hasOnly(history, ['accept'], remindedAt);
   return isSure ? [factAt(history, { from: createdAt, to: remindedAt }, true), ...possible.slice(1)] : possible;
@@ -160,6 +162,15 @@ export function overrides(history: History): readonly Fact[] {
   });
 }
 
-/** Nothing outside says whether Baton noticed a drift by itself or through a later event, so no repair is sure. */
-export const repairs = (history: History): readonly Fact[] =>
-  deedsOf(history, 'drift').map((deed) => factAt(history, deed));
+/**
+ * A drift is surely repaired if Baton then wrote to Jira without a fault, and nothing else could have made it look.
+ * Otherwise, it may have caught up through a later event.
+ */
+export function repairs(history: History): readonly Fact[] {
+  if (!mayHavePool(history)) return [];
+  return deedsOf(history, 'drift').map((deed) => {
+    const at = isSurely(deed, 'drift') ? timeAlone(history, deed) : undefined;
+    const isSure = at !== undefined && !isTroubled(history.setting, at);
+    return factAt(history, isSure ? at : deed, isSure);
+  });
+}

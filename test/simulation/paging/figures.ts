@@ -77,19 +77,26 @@ function settingOf({ sandbox, seen, plan, pools, absences, messages }: Night, id
     formerMembers: [],
     hours: hasHours ? OFFICE_HOURS : undefined,
     ownHours: new Map(),
+    spaces: ['SHOP'],
+    isLeadReachable: true,
   });
   const { created: createdAt = 0 } = sandbox.jira.workItem(id) ?? {};
+  const incidents = {
+    name: 'Rule 1',
+    pool: 'Platform',
+    fallbackPool: plan.fallsBackToSupport ? 'Support' : undefined,
+    isOnCall: true,
+    isLive: true,
+  };
+  const others = { name: 'Rule 2', pool: 'Support', isOnCall: false, isLive: plan.lastRule !== 'shadow' };
   const channels = new Map<string, string>();
   return {
     pools: [toPool('Platform', ROTATION, true), toPool('Support', SUPPORT, plan.supportHasHours)],
-    rules: [
-      { name: 'Rule 1', pool: 'Platform', isOnCall: true },
-      { name: 'Rule 2', pool: 'Support', isOnCall: false },
-    ],
+    rules: [incidents, others],
     work: [{ id, titles: [TITLE], createdAt, isRoutedAtOnce: true, deeds: seen.deeds }],
     troubles: seen.troubles,
     changes: absences.map(({ until }) => until),
-    isAllInSlack: true,
+    isReachable: () => true,
     readerOf(channel) {
       if (!channels.has(channel)) {
         for (const name of [...AGENTS, LEAD])
@@ -101,6 +108,7 @@ function settingOf({ sandbox, seen, plan, pools, absences, messages }: Night, id
       !absences.some(({ name, from, until }) => account(name) === person && from <= span.to && span.from < until),
     standingOf: () => 'followed',
     waitsForOthers: ({ statusCategory }) => plan.reviewMeans === 'waiting' && statusCategory === 'indeterminate',
+    ruleFor: ({ priority }) => (priority === 'Highest' ? incidents : others),
     heldBack: () => undefined,
   };
 }

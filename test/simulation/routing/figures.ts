@@ -6,15 +6,26 @@ import { APP, accountOf, handleOf, ITEMS, PEOPLE, slackOf, TEAMS } from '../cast
 import type { SentClick } from '../clicking';
 import type { Day } from '../day-log';
 import { openCopy, type SiteOptions } from '../ending/site';
-import type { Deed, DeedKind, KnownPool, KnownWork, Setting } from '../figures/history';
+import type { Deed, DeedKind, KnownPool, KnownRule, KnownWork, Setting } from '../figures/history';
 import { watchJira } from '../figures/jira-log';
 import { figurePromises } from '../figures/promise';
 import { isFault } from '../panel';
 import { withSeed } from '../repeatable';
 import { lostEventsOf } from '../world-log';
 import { sightsOf } from './evidence';
-import { type Edit, isConfirmed, isFinal, isRepeat, type Pool, PROPERTY, switchesOf, type Ticket } from './log';
+import {
+  type Edit,
+  isConfirmed,
+  isFinal,
+  isRepeat,
+  type Pool,
+  PROPERTY,
+  type Space,
+  switchesOf,
+  type Ticket,
+} from './log';
 import { isPresent } from './people';
+import type { PlannedRule } from './plan';
 import { needsDailyCheck } from './promises/agreement';
 import { poolNamed, rulesDuring, spaceAt } from './rules';
 
@@ -72,14 +83,14 @@ function settingOf(day: Day, restedAt: number): Omit<Setting, 'readerOf'> {
   const { routing, world, oversight } = day;
   const ticketOf = (id: string) => routing.tickets.find((each) => each.id === id);
   const spaceOf = ({ key }: WorkItemView) => routing.spaces.find((each) => key.startsWith(each.key));
+  const storm = { from: 0, to: restedAt };
   const settingChanges = [...routing.pools, ...routing.spaces].flatMap(({ position }) => position.changes());
   return {
-    pools: routing.pools.map((pool) => toKnownPool(pool, restedAt)),
-    rules: routing.spaces.flatMap(({ rules }) =>
-      rules.map((rule) => ({ ...rule, isOnCall: rule.strategy === 'on-call', suggests: rule.mode === 'suggest' })),
-    ),
+    pools: routing.pools.map((pool) => toKnownPool(day, pool, restedAt)),
+    rules: routing.spaces.flatMap(({ rules }) => rules.map(toKnownRule)),
     work: [...routing.tickets.map((ticket) => toKnownWork(day, ticket, restedAt)), ...movedSubjects(day, restedAt)],
-    troubles: [{ from: 0, to: restedAt }],
+    troubles: [storm],
+    storm,
     changes: [
       ...settingChanges,
       ...routing.pools.flatMap(({ members }) => members.changes()),
@@ -88,7 +99,7 @@ function settingOf(day: Day, restedAt: number): Omit<Setting, 'readerOf'> {
       ...routing.endedShifts,
       ...oversight.replacements.map(({ requestedAt }) => requestedAt),
     ].filter((at) => at <= restedAt),
-    isAllInSlack: false,
+    isReachable: (person) => isActive(day, handleOf(person), restedAt),
     couldTake(person, pool, id, { from, to }) {
       const [ticket, handle] = [ticketOf(id), handleOf(person)];
       const canSee = (who: string) => ticket && !sightsOf(day, ticket, who, 0, restedAt).includes(false);
@@ -103,6 +114,7 @@ function settingOf(day: Day, restedAt: number): Omit<Setting, 'readerOf'> {
       return isOff ? 'ignored' : 'followed';
     },
     waitsForOthers: (item) => spaceOf(item)?.waitingStatus === item.status,
+    ruleFor: (item) => ruleFor(day, spaceOf(item), item, restedAt),
     heldBack: ({ id }) => heldBackFor(day, ticketOf(id), restedAt),
   };
 }
@@ -122,7 +134,28 @@ function isInDoubt(
   return !isOff && switchesOf(day, ticket, 0, restedAt).includes(false);
 }
 
-const toKnownPool = ({ id, name, capacity, hours, shifts, members }: Pool, at: number): KnownPool => ({
+const toKnownRule = (rule: PlannedRule): KnownRule => ({
+  ...rule,
+  isOnCall: rule.strategy === 'on-call',
+  suggests: rule.mode === 'suggest',
+});
+
+function ruleFor(
+  day: Day,
+  space: Space | undefined,
+  { priority }: WorkItemView,
+  at: number,
+): ReturnType<Setting['ruleFor']> {
+  const positionOf = ({ pool }: PlannedRule) => poolNamed(day, pool)?.position.at(at) ?? 'off';
+  const rule = space?.rules.find(
+    (each) => each.mode !== 'off' && positionOf(each) !== 'off' && (each.when.priority ?? priority) === priority,
+  );
+  return rule && { ...toKnownRule(rule), isLive: rule.mode !== 'shadow' && positionOf(rule) === 'on' };
+}
+
+const isActive = ({ world }: Day, handle: string, at: number): boolean => world.active.get(handle)?.at(at) === true;
+
+const toKnownPool = (day: Day, { id, name, lead, capacity, hours, shifts, members }: Pool, at: number): KnownPool => ({
   id,
   name,
   capacity,
@@ -132,6 +165,13 @@ const toKnownPool = ({ id, name, capacity, hours, shifts, members }: Pool, at: n
     (handle) => new Set(members.between(0, at).map((people) => people.includes(handle))).size > 1,
   ).map(accountOf),
   ownHours: new Map(Object.entries(shifts).map(([handle, own]) => [accountOf(handle), own])),
+  spaces: day.routing.spaces
+    .filter(
+      ({ position, rules }) =>
+        position.at(at) === 'on' && rules.some(({ pool, fallbackPool }) => [pool, fallbackPool].includes(name)),
+    )
+    .map(({ key }) => key),
+  isLeadReachable: isActive(day, lead, at),
 });
 
 const isAlwaysOn = ({ routing }: Day, from: number, to: number): boolean =>
@@ -174,8 +214,18 @@ function toKnownWork(day: Day, ticket: Ticket, restedAt: number): KnownWork {
   ];
   const wasOutOfReach =
     edits.some(({ type }) => type === 'delete') || sightsOf(day, ticket, APP, 0, restedAt).includes(false);
-  return { id, titles, createdAt, isRoutedAtOnce: isLive && isHeard, wasOutOfReach, deeds };
+  // A person who passes work on can name any pool.
+  const mayBePassedOn = deedsInBaton(day, ticket, restedAt).some(({ kinds }) => kinds.join() !== 'accept');
+  const pools = mayBePassedOn ? undefined : poolsByRule(day, ticket, restedAt);
+  return { id, titles, createdAt, isRoutedAtOnce: isLive && isHeard, wasOutOfReach, pools, deeds };
 }
+
+/** The pools of each rule that has matched, in each space that the ticket was in. */
+const poolsByRule = (day: Day, ticket: Ticket, at: number): readonly string[] =>
+  day.routing.spaces
+    .filter(({ key }) => ticket.space.between(0, at).includes(key))
+    .flatMap((space) => rulesDuring(day, ticket, { ...space, rules: space.rules.filter(({ pool }) => pool) }, 0, at))
+    .flatMap(({ pool, fallbackPool }) => [pool, fallbackPool].filter((name) => name !== undefined));
 
 const UNHEARD: readonly Edit['type'][] = ['tamper', 'late-write', 'restrict'];
 
