@@ -125,27 +125,34 @@ export function openWorkIn({ at, items: all }: Look, setting: Setting, histories
 
   /** Held work is overdue once its time to start has passed, or the time to accept of a pool that it has come to. */
   function isOverdueIn({ name }: KnownPool, item: Item): Verdict {
-    const { shown, isKnown, isOpen, assignee, history, statusCategory } = item;
+    const { shown, isKnown, isOpen, assignee, statusCategory } = item;
     if (!isKnown) return 'maybe';
     if (!isOpen || assignee === undefined || shown === undefined || setting.waitsForOthers(item)) return 'no';
     if (hasChangedRule(item)) return 'maybe';
     const hasTimeToStart = ruleNamed(setting, shown.rule)?.startMinutes !== undefined;
-    const wasReminded = (history?.remindedAt ?? at) < at && history?.written.length === 1;
-    const isSure = wasReminded && statusCategory === 'new' && shown.pool === name && settledBy(item)?.[0] === 'accept';
-    const mayCount = !isUndisturbed(item) || (shown.pool === name && statusCategory === 'new');
-    return verdictOf(isSure, hasTimeToStart && mayCount);
+    const isUnstartedHere = shown.pool === name && statusCategory === 'new';
+    const mayCount = hasTimeToStart && (isUnstartedHere || !isUndisturbed(item));
+    return verdictOf(isUnstartedHere && isOnlyHolderReminded(item), mayCount);
+  }
+
+  function isOnlyHolderReminded(item: Item): boolean {
+    const { remindedAt = at, written = [] } = item.history ?? {};
+    return remindedAt < at && written.length === 1 && settledBy(item)?.[0] === 'accept';
+  }
+
+  function isSurelyHandled(item: Item): boolean {
+    const { shown, isKnown } = item;
+    const isWaiting = shown?.pool !== undefined && isUntouched(item);
+    return isKnown && (shown?.offeredTo !== undefined || isWaiting || setting.heldBack(item)?.pool !== undefined);
   }
 
   /** The reasons for which Baton may not be routing unassigned work, and whether one of them surely holds. */
   function unroutedAs(item: Item): { readonly reasons: readonly UnroutedReason[]; readonly isSure: boolean } {
-    const { shown, history, isKnown } = item;
-    if (isKnown && (shown?.offeredTo !== undefined || (shown?.pool !== undefined && isUntouched(item))))
-      return { reasons: [], isSure: false };
+    const { history } = item;
+    if (isSurelyHandled(item)) return { reasons: [], isSure: false };
     if (settledBy(item)?.includes('unassign')) return { reasons: ['released'], isSure: true };
-    const held = setting.heldBack(item);
-    if (isKnown && held?.pool !== undefined) return { reasons: [], isSure: false };
     // Baton writes its property as soon as it routes a work item.
-    const isNeverRouted = !history?.shown.length && !history?.wasOutOfReach && held === undefined;
+    const isNeverRouted = !history?.shown.length && !history?.wasOutOfReach && setting.heldBack(item) === undefined;
     if (!isNeverRouted) return { reasons: ['routable', 'released', 'withoutRule'], isSure: false };
     const reason = setting.ruleFor(item)?.isLive ? 'routable' : 'withoutRule';
     const mayBeReleased = history?.deeds.some(({ kinds }) => kinds.some((kind) => RELEASING.includes(kind)));
