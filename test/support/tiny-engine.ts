@@ -272,6 +272,7 @@ function snapshotOf({ id, sequence, state: errand }: StoredErrand): Snapshot {
     record: id,
     sequence,
     subject,
+    workingHoursFor: () => undefined,
     groupOf: (step) => (step === 0 ? { readers: new Map([[runner, 0]]), round: 0, delivery: undefined } : undefined),
     obsoleteReason: ({ kind }) => (kind === 'request' && status !== 'open' ? 'settled-before-sent' : undefined),
     isAwaited: ({ kind }) => kind === 'request' && status === 'open',

@@ -25,6 +25,8 @@ export const noteSnapshot = (
   sequence: 1,
   subject,
   groupOf: () => undefined,
+  // A note answers something that a person has just done.
+  workingHoursFor: () => undefined,
   obsoleteReason: () => undefined,
   isAwaited: () => false,
   accountsIn: (all) => all.flatMap(({ recipient }) => (recipient && !isExternal(recipient) ? [recipient] : [])),

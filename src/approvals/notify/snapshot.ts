@@ -1,9 +1,8 @@
-import { type AccountId, accountsAmong, type Instant, isExternal } from '../../base/shared/brand';
+import { type AccountId, accountsAmong, isExternal } from '../../base/shared/brand';
 import type { PlannedNotification } from '../../messaging/core/model';
 import type { Snapshot, Texts } from '../../messaging/core/notifier';
 import { partsIn } from '../../messaging/templates/content';
 import { accountsNamed } from '../../messaging/templates/phrase';
-import { expiryOf } from '../core/deadlines/overdue';
 import type { Approval } from '../core/model';
 import { principalsOf } from '../core/steps/seat';
 import { readersOf, roundOf } from '../core/steps/steps';
@@ -28,6 +27,7 @@ import { writesBefore } from './planning/subject-writes';
 import { isStale } from './planning/unsent';
 import { listView } from './slack/view';
 import { hasComments, messageOf, quotesUnansweredQuestions } from './texts';
+import { deadlineOf, workingHoursFor } from './timing';
 import { deadlineZoneOf } from './words/due';
 
 /** Answers delivery's questions about one approval. The type `Snapshot` describes each member. */
@@ -79,20 +79,13 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   writesBefore,
   listEntryOf: (planned) => listEntryIn(listView(approval), planned),
   isUrgent: (planned) => isLastCall(approval.steps[planned.step], planned),
+  workingHoursFor: (planned) => workingHoursFor(approval, planned),
   deadlineOf: (planned) => deadlineOf(approval, planned),
   timeZoneOf: ({ step }) => deadlineZoneOf(approval, approval.steps[step]),
   start: { startedAt: approval.startedAt, startedClosed: approval.startedClosed },
   actionOutcome: approval.status === 'approved' || approval.status === 'rejected' ? approval.status : undefined,
   texts,
 });
-
-/** Only a deadline that closes the step is a reason to interrupt quiet hours. */
-function deadlineOf({ steps, subjectClosedAt }: Approval, planned: PlannedNotification): Instant | undefined {
-  const { kind } = planned;
-  const step = steps[planned.step];
-  const asksToAct = kind === 'request' || kind === 'reminder' || noticeTypeOf(planned)?.hasDeadline;
-  return asksToAct && subjectClosedAt === undefined && step !== undefined ? expiryOf(step) : undefined;
-}
 
 /** The accounts of all readers and of the people named in their messages. */
 function accountsIn(approval: Approval, all: readonly PlannedNotification[]): readonly AccountId[] {

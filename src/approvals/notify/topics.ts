@@ -9,6 +9,11 @@ export type ReaderRole =
 type TopicTraits = {
   /** The roles in which people get the notice. Its email gives as its reason the first one that its reader has. */
   readonly to: readonly ReaderRole[];
+  /**
+   * True for a notice that comes from a schedule, and false for one that reports an event or a fault. With
+   * `if-reminder`, the first notice goes at once, and the reminders of it wait.
+   */
+  readonly waitsForWorkingHours: boolean | 'if-reminder';
   /** The notice is kept up to date after it is sent. */
   readonly isKept?: true;
   /** The notice can report an edit that was made after the approval was archived. */
@@ -23,48 +28,49 @@ const REQUESTER_AND_EDITORS = ['requester', 'editor', 'definition-owner'] as con
 const CONTACT_AND_EDITORS = ['requester', 'page-owner', 'editor', 'definition-owner'] as const;
 
 export const TOPICS = {
-  outcome: { to: CONTACT },
-  [CLOSING_EMAIL]: { to: ['approver'] },
-  'changes-requested': { to: REQUESTER_AND_EDITORS },
-  'one-rejection': { to: CONTACT },
-  'vote-closable': { to: ['moderator'], isKept: true },
-  'vote-turn': { to: ['moderator'], isKept: true },
-  question: { to: REQUESTER_AND_EDITORS, isKept: true },
-  'question-reminder': { to: REQUESTER_AND_EDITORS, isKept: true },
-  answer: { to: ['approver'], isKept: true },
-  deadlock: { to: CONTACT, isKept: true },
-  overdue: { to: CONTACT },
-  unavailable: { to: CONTACT },
-  'no-access': { to: CONTACT },
-  'cannot-check': { to: CONTACT },
-  'not-delivered': { to: REQUESTER },
-  'moderator-not-reached': { to: REQUESTER },
-  'action-failed': { to: REQUESTER },
-  'customer-not-told': { to: ['definition-owner'] },
-  'reply-not-added': { to: ['definition-owner'] },
-  'cannot-edit': { to: REQUESTER },
-  'wrong-mark': { to: REQUESTER },
-  'approver-no-access': { to: REQUESTER },
-  'moderator-no-access': { to: REQUESTER },
-  'decision-removed': { to: ['approver'] },
+  outcome: { to: CONTACT, waitsForWorkingHours: false },
+  [CLOSING_EMAIL]: { to: ['approver'], waitsForWorkingHours: false },
+  'changes-requested': { to: REQUESTER_AND_EDITORS, waitsForWorkingHours: 'if-reminder' },
+  'one-rejection': { to: CONTACT, waitsForWorkingHours: false },
+  'vote-closable': { to: ['moderator'], waitsForWorkingHours: false, isKept: true },
+  'vote-turn': { to: ['moderator'], waitsForWorkingHours: 'if-reminder', isKept: true },
+  question: { to: REQUESTER_AND_EDITORS, waitsForWorkingHours: 'if-reminder', isKept: true },
+  'question-reminder': { to: REQUESTER_AND_EDITORS, waitsForWorkingHours: true, isKept: true },
+  answer: { to: ['approver'], waitsForWorkingHours: false, isKept: true },
+  deadlock: { to: CONTACT, waitsForWorkingHours: false, isKept: true },
+  overdue: { to: CONTACT, waitsForWorkingHours: true },
+  unavailable: { to: CONTACT, waitsForWorkingHours: false },
+  'no-access': { to: CONTACT, waitsForWorkingHours: false },
+  'cannot-check': { to: CONTACT, waitsForWorkingHours: false },
+  'not-delivered': { to: REQUESTER, waitsForWorkingHours: false },
+  'moderator-not-reached': { to: REQUESTER, waitsForWorkingHours: false },
+  'action-failed': { to: REQUESTER, waitsForWorkingHours: false },
+  'customer-not-told': { to: ['definition-owner'], waitsForWorkingHours: false },
+  'reply-not-added': { to: ['definition-owner'], waitsForWorkingHours: false },
+  'cannot-edit': { to: REQUESTER, waitsForWorkingHours: false },
+  'wrong-mark': { to: REQUESTER, waitsForWorkingHours: false },
+  'approver-no-access': { to: REQUESTER, waitsForWorkingHours: false },
+  'moderator-no-access': { to: REQUESTER, waitsForWorkingHours: false },
+  'decision-removed': { to: ['approver'], waitsForWorkingHours: false },
   'content-changed': {
     to: ['requester', 'approver', 'page-owner', 'definition-owner'],
+    waitsForWorkingHours: false,
     isKept: true,
     reportsEdit: true,
   },
-  'edit-waiting': { to: ['editor'], isKept: true, reportsEdit: true },
-  outdated: { to: CONTACT_AND_EDITORS, isKept: true, reportsEdit: true },
-  'still-open': { to: REQUESTER },
-  'not-approved': { to: CONTACT_AND_EDITORS },
-  'asked-again': { to: REQUESTER, isKept: true },
-  renewing: { to: CONTACT },
-  lapsed: { to: CONTACT },
-  'loop-stopped': { to: ['definition-owner'] },
-  unchecked: { to: ['definition-owner'] },
-  'address-ignored': { to: ['delegator'] },
-  'delegate-named': { to: ['delegator'] },
-  'place-taken': { to: ['approver'] },
-  news: { to: ['informed'], isKept: true },
+  'edit-waiting': { to: ['editor'], waitsForWorkingHours: false, isKept: true, reportsEdit: true },
+  outdated: { to: CONTACT_AND_EDITORS, waitsForWorkingHours: 'if-reminder', isKept: true, reportsEdit: true },
+  'still-open': { to: REQUESTER, waitsForWorkingHours: false },
+  'not-approved': { to: CONTACT_AND_EDITORS, waitsForWorkingHours: false },
+  'asked-again': { to: REQUESTER, waitsForWorkingHours: false, isKept: true },
+  renewing: { to: CONTACT, waitsForWorkingHours: true },
+  lapsed: { to: CONTACT, waitsForWorkingHours: true },
+  'loop-stopped': { to: ['definition-owner'], waitsForWorkingHours: false },
+  unchecked: { to: ['definition-owner'], waitsForWorkingHours: false },
+  'address-ignored': { to: ['delegator'], waitsForWorkingHours: false },
+  'delegate-named': { to: ['delegator'], waitsForWorkingHours: false },
+  'place-taken': { to: ['approver'], waitsForWorkingHours: false },
+  news: { to: ['informed'], waitsForWorkingHours: false, isKept: true },
 } satisfies Record<string, TopicTraits>;
 
 export type Topic = keyof typeof TOPICS;

@@ -1,9 +1,10 @@
 import type { Instant } from '../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
 import { type Calendar, loadWorkingTime, type WorkingTime } from '../../base/time/calendar';
-import { officeHoursIn, withoutWholeDays, withWholeDays } from '../../base/time/office-hours';
+import { officeHoursIn, withWholeDays } from '../../base/time/office-hours';
 import { directClockOf, stepClockOf } from '../core/deadlines/clock';
 import { nextOverdueReminderAt, type Workday } from '../core/deadlines/overdue';
+import { reminderHoursOf, stepHoursOf } from '../core/deadlines/working-hours';
 import type { Approval, OpenStep, Step, StepClock } from '../core/model';
 
 /**
@@ -11,11 +12,8 @@ import type { Approval, OpenStep, Step, StepClock } from '../core/model';
  * escalates. This isn't in the core because time zones are loaded on demand.
  */
 
-const workingHoursOf = ({ terms, due }: Approval, { deadline }: Step): Calendar =>
-  terms.calendar ?? officeHoursIn(due?.timeZone ?? deadline?.timeZone ?? 'UTC');
-
 /** `at` itself during working hours, and otherwise the time when work next begins. */
-export const firstWorkingMoment = (time: WorkingTime, hours: Calendar | undefined, at: Instant): Instant =>
+const firstWorkingMoment = (time: WorkingTime, hours: Calendar | undefined, at: Instant): Instant =>
   time.after(hours, at, 0);
 
 export async function computeClock(approval: Approval, step: Step, now: Instant): Promise<StepClock | undefined> {
@@ -61,15 +59,26 @@ export function newClockOf(time: WorkingTime, approval: Approval, step: Step, no
   const openedAt = isAsked(step) ? step.openedAt : now;
   if (due !== undefined) return directClockOf(due.at, dueDayReminders(time, due, openedAt));
   if (deadline === undefined) return undefined;
-  const hours = workingHoursOf(approval, step);
+  const hours = stepHoursOf(approval, step);
   // Working days start counting when work begins, so that the deadline and its reminders don't fall at night.
   const from = deadline.inWorkingDays ? firstWorkingMoment(time, hours, openedAt) : openedAt;
   // A working day counts as 24 hours. Other deadlines count the calendar's hours, or all hours if there is none.
   const countedHours = deadline.inWorkingDays ? withWholeDays(hours) : approval.terms.calendar;
   const afterStart = (minutes: number) => time.after(countedHours, from, minutes);
   const dueAt = afterStart(deadline.dueInMinutes);
-  const beforeDue = (minutes: number) => time.after(countedHours, dueAt, -minutes);
+  function beforeDue(minutes: number): Instant {
+    const at = time.after(countedHours, dueAt, -minutes);
+    return deadline?.inWorkingDays ? movedBackIntoHours(time, reminderHoursOf(approval, step), { at, from }) : at;
+  }
   return stepClockOf(deadline, afterStart, beforeDue);
+}
+
+/** A reminder outside working hours moves back to their last hour, unless that precedes the request (`from`). */
+function movedBackIntoHours(time: WorkingTime, hours: Calendar, { at, from }: { at: Instant; from: Instant }): Instant {
+  const isInHours = time.stopsAt(hours, at) > at;
+  if (isInHours) return at;
+  const lastHour = time.after(hours, at, -60);
+  return lastHour > from ? lastHour : at;
 }
 
 /** One working day from now, or the step's own time if that is shorter. Undefined if the step counts all hours. */
@@ -77,7 +86,7 @@ export async function computeExtendedDueAt(approval: Approval, step: Step, at: I
   const { deadline } = step;
   if (deadline === undefined || (!deadline.inWorkingDays && approval.terms.calendar === undefined)) return undefined;
   const time = await loadWorkingTime();
-  const hours = workingHoursOf(approval, step);
+  const hours = stepHoursOf(approval, step);
   const from = firstWorkingMoment(time, hours, Math.floor(at));
   const afterOwnTime = time.after(deadline.inWorkingDays ? withWholeDays(hours) : hours, from, deadline.dueInMinutes);
   return Math.min(afterOwnTime, await addWorkday(approval, step, from));
@@ -95,10 +104,10 @@ export async function computeWorkdays(approval: Approval, at: Instant): Promise<
     workFrom: firstWorkingMoment(time, hours, at),
     nextDayFrom: time.nextDay(hours, at),
   });
-  return new Map(due.map(([index, step]) => [index, workdayIn(withoutWholeDays(workingHoursOf(approval, step)))]));
+  return new Map(due.map(([index, step]) => [index, workdayIn(reminderHoursOf(approval, step))]));
 }
 
 export async function addWorkday(approval: Approval, step: Step, at: Instant): Promise<Instant> {
   const time = await loadWorkingTime();
-  return time.after(withWholeDays(workingHoursOf(approval, step)), Math.floor(at), DAY_MS / MINUTE_MS);
+  return time.after(withWholeDays(stepHoursOf(approval, step)), Math.floor(at), DAY_MS / MINUTE_MS);
 }

@@ -5,7 +5,7 @@ import { retryAt } from '../../base/ledger/judge';
 import type { CommandId } from '../../base/ledger/record';
 import type { TaskQueue } from '../../base/ports';
 import type { AccountId, ApprovalId, Instant } from '../../base/shared/brand';
-import { DAY_MS, MAX_DELAY_SECONDS } from '../../base/shared/durations';
+import { MAX_DELAY_SECONDS } from '../../base/shared/durations';
 import {
   ConflictError,
   describeError,
@@ -16,13 +16,12 @@ import {
 } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
-import { loadWorkingTime } from '../../base/time/calendar';
 import type { Quota } from '../../clients/atlassian/quota';
 import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../core/command';
 import { assumesSubjectIsReadable } from '../core/commands/sync-subject';
-import { asksCustomerForChanges, unpromptedQuestions } from '../core/customer';
+import { unpromptedQuestions } from '../core/customer';
 import { hasAccessCheckBecomeDue } from '../core/deadlines/access-check';
 import { isOnlyRoutineDue, MAX_REQUESTER_REMINDERS, nextRequesterCheckAt } from '../core/deadlines/clock';
 import { hasStartObstacle, isAffectedByEdits, needsReadAtVisit } from '../core/deadlines/due';
@@ -39,7 +38,7 @@ import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
 import { accessCheckTask, upkeepTask } from '../store/tasks';
 import type { ApproverLookup } from './approver-lookup';
-import { addWorkday, firstWorkingMoment } from './deadline-times';
+import { addWorkday } from './deadline-times';
 import { type EditRenewalDeps, renewAfterEdit, updateListing } from './editors/edit-renewal';
 import { readDefinitionState } from './editors/page-editors';
 import { tryNextStart } from './editors/start-obstacle';
@@ -289,19 +288,15 @@ export function createApprovalUpkeep(deps: Deps) {
    * approver asks for changes until the requester submits again, and `promptAt` holds the planned times.
    */
   async function planPrompts(stored: StoredApproval): Promise<StoredApproval> {
-    const { steps, terms } = stored.state;
+    const { steps } = stored.state;
     const step = steps.findIndex((candidate) => candidate.status === 'returned' && candidate.promptAt === undefined);
     const returned = steps[step];
     if (returned?.status !== 'returned') return stored;
-    const time = await loadWorkingTime();
     const at: number[] = [];
     let previous = returned.returnedAt;
     while (at.length < MAX_REQUESTER_REMINDERS) {
-      const next = asksCustomerForChanges(returned)
-        ? await addWorkday(stored.state, returned, previous)
-        : firstWorkingMoment(time, terms.calendar, previous + DAY_MS);
-      at.push(next);
-      previous = next;
+      previous = await addWorkday(stored.state, returned, previous);
+      at.push(previous);
     }
     return approvals.note(stored, { type: 'plan-prompts', step, at });
   }

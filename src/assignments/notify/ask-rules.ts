@@ -12,6 +12,16 @@ import type { Ask, Assignment } from '../schema/assignment-schema';
 export const isHeld = ({ holder, closed }: Assignment, round: number): boolean =>
   holder?.round === round && closed === undefined;
 
+/** Whether delivery holds an ask until its reader's office hours. The router has chosen its time by their own hours. */
+export const ASK_WAITS_FOR_WORKING_HOURS: Record<Ask['kind'], boolean> = {
+  offer: false,
+  assigned: false,
+  suggestion: false,
+  escalation: false,
+  misplaced: false,
+  relieved: false,
+};
+
 /** Whether the ask is sent during quiet hours too. */
 export function isUrgent(assignment: Assignment, kind: Ask['kind']): boolean {
   // The time to accept keeps running during quiet hours.

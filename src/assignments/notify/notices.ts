@@ -35,6 +35,11 @@ import { poolNameOf } from './words';
 type NoticeType = {
   /** The notice's name in the notification history. */
   readonly label: string;
+  /**
+   * Whether delivery holds the notice until its reader's office hours. The router times its reminders itself, by the
+   * hours of the pool and its members, and the next step follows whether or not they were read.
+   */
+  readonly waitsForWorkingHours: boolean;
   /** Whether the notice is sent during quiet hours too. */
   readonly isUrgent?: (assignment: Assignment) => boolean;
   /** Whether an unsent notice is no longer needed. */
@@ -78,12 +83,14 @@ function isReachedOrReplaced(assignment: Assignment, { failure }: Notification):
 export const NOTICES = {
   reassigned: {
     label: 'Reassigned',
+    waitsForWorkingHours: false,
     isObsolete: (assignment, { recipient }) => isClosed(assignment) || assignment.holder?.id === recipient,
     end: 'never',
     content: reassignedNotice,
   },
   moved: {
     label: 'Work item moved',
+    waitsForWorkingHours: false,
     // A newer ask already tells the former holder where the work item is.
     isObsolete: (assignment, notice) =>
       isClosed(assignment) ||
@@ -93,12 +100,14 @@ export const NOTICES = {
   },
   'holder-gone': {
     label: 'Reassigned',
+    waitsForWorkingHours: false,
     isObsolete: isClosed,
     end: 'never',
     content: holderGoneNotice,
   },
   'not-accepted': {
     label: 'Still assigned to you',
+    waitsForWorkingHours: false,
     isObsolete: (assignment, { recipient }) =>
       isClosed(assignment) || assignment.holder?.id !== recipient || assignment.search !== undefined,
     end: 'when-obsolete',
@@ -106,6 +115,7 @@ export const NOTICES = {
   },
   'not-started': {
     label: 'Work not started',
+    waitsForWorkingHours: false,
     isUrgent: isStillForOnCall,
     isObsolete: (assignment) =>
       isClosed(assignment) ||
@@ -118,6 +128,7 @@ export const NOTICES = {
   },
   'sla-warning': {
     label: 'SLA at risk',
+    waitsForWorkingHours: false,
     isUrgent: isStillForOnCall,
     isObsolete: (assignment, { recipient }) =>
       isClosed(assignment) ||
@@ -129,36 +140,42 @@ export const NOTICES = {
   },
   'still-waiting': {
     label: 'Work still waiting',
+    waitsForWorkingHours: false,
     isObsolete: (assignment) => deferralOf(assignment) === undefined,
     end: 'when-obsolete',
     content: warningNotice,
   },
   refused: {
     label: 'Not assigned',
+    waitsForWorkingHours: false,
     isObsolete: isClosed,
     end: hasNewHolder,
     content: choiceRefusedNotice,
   },
   'not-released': {
     label: 'Assignee not removed',
+    waitsForWorkingHours: false,
     isObsolete: isClosed,
     end: hasNewHolder,
     content: notReleasedNotice,
   },
   'unstarted-approval': {
     label: 'Approval not started',
+    waitsForWorkingHours: false,
     isObsolete: (assignment) => !awaitsStart(deferralOf(assignment)),
     end: 'when-obsolete',
     content: unstartedApprovalNotice,
   },
   forbidden: {
     label: 'Access needed',
+    waitsForWorkingHours: false,
     isObsolete: ({ withdrawn }) => withdrawn === 'space-archived',
     end: 'with-refusals',
     content: cannotAssignNotice,
   },
   'cannot-browse': {
     label: 'Routing stopped',
+    waitsForWorkingHours: false,
     isObsolete: ({ postponed }) => !postponed?.isHidden,
     end: 'when-obsolete',
     content: ({ item }) => say('cannot-browse', { space: spaceKeyOf(item) }),
@@ -167,11 +184,13 @@ export const NOTICES = {
   },
   'not-reached': {
     label: 'Assignee not reached',
+    waitsForWorkingHours: false,
     isObsolete: isClosed,
     end: isReachedOrReplaced,
   },
   [CLOSING_EMAIL]: {
     label: 'Request closed',
+    waitsForWorkingHours: false,
     isObsolete: (assignment, { recipient }) => lapsedAsksOf(assignment, recipient).length === 0,
     end: 'never',
   },

@@ -2,6 +2,7 @@ import type { Audit } from '../../base/ledger/audit';
 import type { Clock, Store } from '../../base/ports';
 import { type AccountId, isExternal } from '../../base/shared/brand';
 import { readOrThrow } from '../../base/shared/parse';
+import { officeHoursIn } from '../../base/time/office-hours';
 import type { AdfDocument } from '../../clients/atlassian/adf';
 import type { Delivery } from '../../messaging/core/delivery';
 import { CLOSING_EMAIL, type Notification, type PlannedNotification } from '../../messaging/core/model';
@@ -27,7 +28,7 @@ import type { Pools } from '../definition/pools';
 import type { Ask, Assignment } from '../schema/assignment-schema';
 import { type AssignmentEvent, assignmentEvent } from '../schema/event-schema';
 import type { StoredAssignment } from '../store/store';
-import { accessSeenAt, isHeld, isUrgent } from './ask-rules';
+import { ASK_WAITS_FOR_WORKING_HOURS, accessSeenAt, isHeld, isUrgent } from './ask-rules';
 import { workCatalog } from './catalog';
 import { isExpiredOffer, waitForRouter } from './expired-offer';
 import { askRoundOf, eventSequence } from './keys';
@@ -198,6 +199,11 @@ const deliveryRulesOf = (state: Assignment): Omit<Snapshot, 'record' | 'sequence
     [...new Set([state.holder?.id, offerOf(state)?.to, ...rows.map(readerOf)])].filter((id) => id !== undefined),
   isOverFor: (person, request) => lapsedAsksOf(state, person).some(({ round }) => round === request.round),
   planFailureNotices: (failed) => planFailureNotices([state.routing], failed),
+  workingHoursFor(row) {
+    const ask = askOf(state, row);
+    const waits = ask === undefined ? noticeTypeOf(row)?.waitsForWorkingHours : ASK_WAITS_FOR_WORKING_HOURS[ask.kind];
+    return waits ? officeHoursIn('UTC') : undefined;
+  },
   isUrgent(row) {
     const ask = askOf(state, row);
     return ask === undefined ? noticeTypeOf(row)?.isUrgent?.(state) === true : isUrgent(state, ask.kind);

@@ -195,6 +195,9 @@ export const NO_EMAIL_COPY: Reason = 'no-email-copy';
 /** The reason of a reminder that would repeat an earlier one in a page's comments. */
 export const REMINDED_IN_COMMENT: Reason = 'reminded-in-comment';
 
+/** The reason of a notice that reminds, if a newer one came while it waited for its reader. */
+export const REMINDED_AGAIN: Reason = 'reminded-again';
+
 /** When an event happened, and in which invocation. */
 export type NotificationCause = { readonly at: Instant; readonly correlation: string };
 
@@ -256,6 +259,8 @@ type RowAttempts = {
   readonly retryAt: Instant;
   /** Why the row is waiting for `retryAt`. */
   readonly waitsFor?: Reason;
+  /** When the row's wait for quiet hours or working hours ends or ended. Only `deferForQuietHours` writes it. */
+  readonly deferredUntil?: Instant;
   /** Since when Jira, Confluence or the store has failed every try. Any other result clears it. */
   readonly waitingSince?: Instant;
   /** Set for good by such a try. `attempts` doesn't count it, but it may have written a comment. */

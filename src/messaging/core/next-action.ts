@@ -138,6 +138,13 @@ const isKeptUpToDate = ({ kind, isKept }: Pick<Notification, 'kind' | 'isKept'>)
 export const isCommentHeldBack = ({ kind, topic, progress }: Notification): boolean =>
   kind === 'outcome-comment' && topic !== undefined && progress.status === 'suppressed';
 
+/** Whether a reminder's step closed while it waited for its reader. An undo brings it back. */
+export const isReminderCalledOff = ({ kind, deferredUntil, progress }: Notification): boolean =>
+  kind === 'reminder' &&
+  deferredUntil !== undefined &&
+  progress.status === 'suppressed' &&
+  progress.reason === 'settled-before-sent';
+
 /** The reason of a notice that is held back while the outcome that it announces doesn't count. */
 export const NOT_IN_FORCE: Reason = 'not-in-force';
 
@@ -150,7 +157,7 @@ export const isNoticeHeldBack = ({ progress }: Notification): boolean =>
  */
 export function mayNeedUpdate(row: Notification): boolean {
   if (row.asks || isCommentHeldBack(row) || isNoticeHeldBack(row) || row.lost !== undefined) return true;
-  if (row.sent?.isMention) return true;
+  if (row.sent?.isMention || isReminderCalledOff(row)) return true;
   const { status } = row.progress;
   if (status === 'fallen-back') return hasMessageToUpdate(row);
   return row.slack !== undefined && isKeptUpToDate(row) && ['pending', 'sent', 'updated'].includes(status);
@@ -167,5 +174,8 @@ function updateOperation(row: Notification): Operation | undefined {
 const SAFE_TO_REPEAT_MS = 23 * HOUR_MS;
 
 /** Whether an email that may have been sent could arrive twice if it were sent again now. */
-export const isTooLateToRepeat = ({ unanswered, claim, createdAt, replayed }: Notification, at: Instant): boolean =>
-  unanswered === true && claim?.doing === 'email' && at - (replayed?.at ?? createdAt) > SAFE_TO_REPEAT_MS;
+export function isTooLateToRepeat(row: Notification, at: Instant): boolean {
+  const { unanswered, claim, createdAt, replayed, deferredUntil = 0 } = row;
+  const firstTriedAt = Math.max(replayed?.at ?? createdAt, deferredUntil);
+  return unanswered === true && claim?.doing === 'email' && at - firstTriedAt > SAFE_TO_REPEAT_MS;
+}

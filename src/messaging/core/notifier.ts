@@ -2,6 +2,7 @@ import type { Button } from '@slack/types';
 import type { Submission } from '../../base/ledger/submission';
 import type { LogFields } from '../../base/ports';
 import type { AccountId, Instant, PersonId } from '../../base/shared/brand';
+import type { Calendar } from '../../base/time/calendar';
 import type { AdfDocument } from '../../clients/atlassian/adf';
 import type { Mail } from '../../clients/mail/mail-api';
 import type { Message } from '../../clients/slack/client';
@@ -86,11 +87,16 @@ type SnapshotRelevance = {
   endCheckOf?(planned: PlannedNotification): EndCheck | undefined;
 };
 
-/** Whether a notification may wait for quiet hours, for a list, or for Slack. */
+/** Whether a notification may wait for quiet hours or working hours, for a list, or for Slack. */
 type SnapshotTiming = {
+  /**
+   * The working hours that a scheduled message waits for, or undefined if it goes at any hour. Their time zone is only
+   * for readers whose own is unknown.
+   */
+  workingHoursFor(planned: PlannedNotification): Calendar | undefined;
   /** Whether the notification is sent even during the reader's quiet hours. */
   isUrgent?(planned: PlannedNotification): boolean;
-  /** The time by which the reader has to act. Quiet hours are ignored if they would leave less than an hour. */
+  /** The time by which the reader has to act. No message waits if that would leave less than an hour. */
   deadlineOf?(planned: PlannedNotification): Instant | undefined;
   /** The time zone of the deadline, for readers whose own zone is unknown. */
   timeZoneOf?(planned: PlannedNotification): string | undefined;

@@ -1,8 +1,15 @@
 import type { Instant } from '../../base/shared/brand';
 import { TOLD_IN_CHANNEL } from './channel/membership';
 import { DEACTIVATED } from './digest/digest';
-import { NO_EMAIL_COPY, type Notification, type PlannedNotification, REMINDED_IN_COMMENT, type Reason } from './model';
-import { isCommentHeldBack, isNoticeHeldBack } from './next-action';
+import {
+  NO_EMAIL_COPY,
+  type Notification,
+  type PlannedNotification,
+  REMINDED_AGAIN,
+  REMINDED_IN_COMMENT,
+  type Reason,
+} from './model';
+import { isCommentHeldBack, isNoticeHeldBack, isReminderCalledOff } from './next-action';
 import type { Snapshot } from './notifier';
 import { replacesLost, revive, suppress } from './progress';
 import { restoreStranded } from './stranded';
@@ -78,13 +85,13 @@ function hasEndedWhileStranded(row: Notification, snapshot: Snapshot): boolean {
   return isUnsent && snapshot.obsoleteReason(row) !== undefined;
 }
 
-/** A row comes back if its reader can respond again. So does a notice or a comment that applies again. */
+/** A row comes back if its reader can respond again. So does a notice, reminder, or comment that applies again. */
 function shouldRevive(row: Notification, suppressedFor: Reason, snapshot: Snapshot): boolean {
   if (isNoticeHeldBack(row)) return snapshot.sequence >= row.wanted && snapshot.obsoleteReason(row) === undefined;
-  const mustBeSentOnce = row.failure !== undefined || isCommentHeldBack(row);
+  const mustBeSentOnce = row.failure !== undefined || isCommentHeldBack(row) || isReminderCalledOff(row);
   const isNeeded = snapshot.isAwaited(row) || (mustBeSentOnce && isDueAgain(row, snapshot));
   const staysSuppressed =
-    [TOLD_IN_CHANNEL, NO_EMAIL_COPY, REMINDED_IN_COMMENT, ONLY_LISTED].includes(suppressedFor) ||
+    [TOLD_IN_CHANNEL, NO_EMAIL_COPY, REMINDED_IN_COMMENT, REMINDED_AGAIN, ONLY_LISTED].includes(suppressedFor) ||
     isReaderDropped(suppressedFor);
   return isNeeded && !staysSuppressed;
 }

@@ -32,18 +32,29 @@ export const unlessNearDeadline = (
   deadline = Number.POSITIVE_INFINITY,
 ): Instant | undefined => (until !== undefined && deadline - until >= HOUR_MS ? until : undefined);
 
-/** Delays a first attempt until quiet hours end. If the notification is obsolete by then, nothing is sent. */
-export function deferForQuietHours(row: Notification, until: Instant | undefined): Notification {
+/**
+ * Delays a first attempt until quiet hours end. For a scheduled message, the time outside working hours counts as
+ * quiet. If the notification is obsolete by then, nothing is sent.
+ */
+export function deferForQuietHours(row: Notification, until: Instant | undefined, at: Instant): Notification {
   // Stop waiting if quiet hours no longer apply, for example because a deadline has been set in the meantime.
   if (until === undefined && row.waitsFor === 'quiet-hours' && isUnsent(row)) {
-    return { ...row, retryAt: row.createdAt, waitsFor: undefined };
+    return { ...row, retryAt: row.createdAt, waitsFor: undefined, deferredUntil: Math.min(row.retryAt, at) };
   }
   if (until === undefined || row.retryAt >= until) return row;
 
   const hasStarted = row.claim !== undefined || row.attempts > 0 || hasFailedInSlack(row);
   const mayWait = isUnsent(row) && !hasStarted && row.recipient !== undefined;
-  return mayWait ? { ...row, retryAt: until, waitsFor: 'quiet-hours' } : row;
+  return mayWait ? { ...row, retryAt: until, waitsFor: 'quiet-hours', deferredUntil: until } : row;
 }
+
+/** When a message could first go out. An email shows the state at this time, so that a retry has the same text. */
+export const readyAtOf = ({ deferredUntil, createdAt }: Partial<Notification>): Instant | undefined =>
+  deferredUntil ?? createdAt;
+
+/** Whether the message has had to wait for its reader, and hasn't gone out since. */
+export const isDeferred = ({ deferredUntil, sent }: Partial<Notification>): boolean =>
+  deferredUntil !== undefined && sent === undefined;
 
 /** The email to a person without a Slack user is a fallback too, but it is their first attempt. */
 export const hasFailedInSlack = ({ progress, slack }: Notification): boolean =>

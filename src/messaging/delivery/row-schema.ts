@@ -61,7 +61,7 @@ const transcript = z.object({
 // Built on first use, because a form opens without reading a notification.
 const data = z.lazy(() =>
   z.object({
-    v: z.literal([1, 2, 3]),
+    v: z.literal([1, 2, 3, 4]),
     kind: notificationKindSchema,
     approvalId: anyText,
     subjectKey: anyText,
@@ -107,6 +107,7 @@ const data = z.lazy(() =>
     attempts: anyNumber,
     retryAt: anyNumber,
     waitsFor: z.optional(reason),
+    deferredUntil: optionalNumber,
     waitingSince: optionalNumber,
     wasInterrupted: optionalTrue,
     mayLandUntil: z.optional(z.number()),

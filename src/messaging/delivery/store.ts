@@ -237,7 +237,7 @@ export function toWrite(notification: Notification): EntityWrite {
       step: `${record}#${rest.step}`,
       dueAt: dueAtOf(notification),
       // `approvalId` is the stored name for the ID of any record.
-      data: { v: 3, ...rest, kind: toStoredKind(rest.kind), approvalId: record, astray: misdelivered },
+      data: { v: 4, ...rest, kind: toStoredKind(rest.kind), approvalId: record, astray: misdelivered },
     },
   };
 }

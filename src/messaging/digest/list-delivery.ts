@@ -17,6 +17,7 @@ import { toStoredAccess } from '../core/stored-access';
 import { type CollectorDeps, createCollector, type ListMember, ROWS_AT_ONCE } from '../delivery/lists/collect';
 import { createListRows, listKeyOf } from '../delivery/lists/list-rows';
 import { awaitsList, holdForList, releaseFromList } from '../delivery/lists/rows';
+import type { ReaderHours } from '../delivery/reader-hours';
 import { attempt } from '../delivery/sending/attempt';
 import { createOutcomeStorage } from '../delivery/sending/store-outcome';
 import { notificationKey, toWrite } from '../delivery/store';
@@ -27,7 +28,7 @@ type SentList = { readonly transcript: Transcript; readonly posted?: SlackMessag
 
 /** How to reach the list's reader now. `post` and `email` throw errors that `judge` understands. */
 export type ListReader = {
-  readonly quietUntil: Instant | undefined;
+  readonly hours: ReaderHours;
   /** Returns the row with the reader's current route and Slack user. */
   address(row: Notification): Notification;
   /** `record` is the record ID for the row of the list itself. */
@@ -56,7 +57,7 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
 
   /** `oldest` is when the oldest waiting row was created. Returns when to continue, if rows are left. */
   async function deliver(oldest: Instant): Promise<Instant | undefined> {
-    const { members: found, hasMore } = await collect(list, { oldest, quietUntil: reader.quietUntil });
+    const { members: found, hasMore } = await collect(list, { oldest, reader: reader.hours });
     const members = found.toSorted((one, other) => byUrgency(one.entry, other.entry));
     const membersOn = (route: Route | undefined) => members.filter(({ row }) => routeOf(row) === route);
 

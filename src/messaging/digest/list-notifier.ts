@@ -32,6 +32,8 @@ export function createListNotifier(deps: ListDrawingDeps): Notifier {
       record,
       sequence: wanted,
       groupOf: () => undefined,
+      // A list's rows have done the waiting.
+      workingHoursFor: () => undefined,
       // The rows of a list that went to the wrong person are sent again by themselves.
       obsoleteReason: () => (wentToWrongUser ? 'list-not-posted' : undefined),
       isAwaited: () => hasOpenLine && progress.status !== 'suppressed' && !wentToWrongUser,

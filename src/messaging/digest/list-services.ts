@@ -10,7 +10,7 @@ import { createOutages } from '../delivery/failures/outages';
 import { createBursts } from '../delivery/lists/bursts';
 import type { CollectorDeps, ListMember } from '../delivery/lists/collect';
 import { createListRows } from '../delivery/lists/list-rows';
-import { createPreferences, quietHoursEnd } from '../delivery/preferences';
+import { createPreferences } from '../delivery/preferences';
 import { createEmailSender, createSlackSender } from '../delivery/sending/senders';
 import { type MessageContent, partsIn, type ReaderContext } from '../templates/content';
 import { accountsNamed } from '../templates/phrase';
@@ -65,7 +65,7 @@ async function openReader(deps: Deps, list: ListRef): Promise<ListReader> {
   }
 
   return {
-    quietUntil: readerSettings && quietHoursEnd(readerSettings, clock.now()),
+    hours: { preferences: readerSettings, profileZone: person?.timeZone },
     address: (row) => withSlackUser(withRoute(row, route), person),
 
     async post(members, record) {

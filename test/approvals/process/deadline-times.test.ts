@@ -131,6 +131,18 @@ describe('a deadline in working days', () => {
     const { approval } = await waiting({ from: '15 15:00', deadline: days });
     expect(clockIn(approval())?.remindAt.map(timeOf)).toEqual(['16 15:00']);
   });
+
+  it.each<[string, string, number, string, Given]>([
+    ['moves a reminder at night back to the last working hour', '12 09:30', 60, '13 16:00', {}],
+    ['moves a reminder back over a weekend', '14 18:00', 60, '16 16:00', {}],
+    ['moves a reminder back over a holiday', '12 07:30', 60, '13 14:00', { terms: { calendar: BERLIN } }],
+    ['leaves a reminder at the start of work', '12 10:00', 60, '14 09:00', {}],
+    ['leaves a reminder whose last working hour precedes the request', '12 16:30', 2_700, '12 19:30', {}],
+  ])('%s', async (_, from, minutes, expected, given) => {
+    const days = { dueInMinutes: 2_880, inWorkingDays: true, remindBeforeMinutes: [minutes] };
+    const { approval } = await waiting({ ...given, from, deadline: days });
+    expect(clockIn(approval())?.remindAt.map(timeOf)).toEqual([expected]);
+  });
 });
 
 describe('a step that keeps waiting', () => {
@@ -293,7 +305,7 @@ describe('the reminder on the due day', () => {
     ['one that is made on its due day', '19 09:00', { from: '16 08:00', due: FRIDAY }],
     ['one that is made minutes before its deadline', '19 09:00', { from: '16 23:55', due: FRIDAY }],
     ['a new step of the editor', '14 09:00', { deadline: NEW_STEP }],
-    ['one that opens at night', '15 08:00', { from: '12 23:00', deadline: NEW_STEP }],
+    ['one that opens at night', '14 16:00', { from: '12 23:00', deadline: NEW_STEP }],
     ['one with working hours', '15 09:00', { deadline: NEW_STEP, terms: { calendar: BERLIN } }],
   ])('%s first reminds on the %s, and on five days in all', async (_, first, given) => {
     const story = await waiting(given);

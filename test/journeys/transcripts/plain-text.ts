@@ -1,3 +1,5 @@
+import { shiftedTo } from '../../support/local-time';
+
 /** The members of Slack's blocks and elements that carry words. */
 type Part = {
   readonly type?: string;
@@ -24,16 +26,17 @@ const GAPS: Readonly<Record<string, string>> = {
 /** Like "Mon 12 Oct", in UTC and in no machine's language. */
 const formatDay = (at: number): string => new Date(at).toUTCString().slice(0, 11).replace(',', '');
 const formatHour = (at: number): string => new Date(at).toISOString().slice(11, 16);
-export const formatTime = (at: number): string => `${formatDay(at)} ${formatHour(at)}`;
+export const formatTime = (at: number, timeZone = 'UTC'): string =>
+  `${formatDay(shiftedTo(timeZone, at))} ${formatHour(shiftedTo(timeZone, at))}`;
 
 /** A Slack message or view as its reader sees it. Buttons are in [brackets], and ~this~ is struck through. */
-export const toPlainText = (content: Content, names: Readonly<Record<string, string>>): string =>
+export const toPlainText = (content: Content, names: Readonly<Record<string, string>>, timeZone = 'UTC'): string =>
   toMarkup(content)
     .replace(/<@(\w+)[^>]*>/g, (_, id: string) => `@${names[id] ?? id}`)
     .replace(/<!date\^(\d+)\^([^|>]*)[^>]*>/g, (_, seconds: string, format: string) =>
       format
-        .replace(/\{date\w*\}/, formatDay(Number(seconds) * 1000))
-        .replace('{time}', formatHour(Number(seconds) * 1000)),
+        .replace(/\{date\w*\}/, formatDay(shiftedTo(timeZone, Number(seconds) * 1000)))
+        .replace('{time}', formatHour(shiftedTo(timeZone, Number(seconds) * 1000))),
     )
     .replace(/<[^|>]+\|([^>]*)>/g, '$1')
     .replaceAll('&lt;', '<')

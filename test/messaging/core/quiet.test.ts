@@ -57,13 +57,13 @@ describe('a notification checked against quiet hours', () => {
   const READER = { team: 'T1' as SlackTeamId, user: 'U1' as SlackUserId };
 
   it('waits until quiet hours end', () => {
-    expect(deferForQuietHours(notification(), until).retryAt).toBe(until);
+    expect(deferForQuietHours(notification(), until, START).retryAt).toBe(until);
   });
 
   it('waits if it goes by email because its reader has no Slack user', () => {
     const row = notification({ slack: undefined, progress: { status: 'pending', fallback: 'no-slack-user' } });
 
-    expect(deferForQuietHours(row, until)).toMatchObject({ retryAt: until, waitsFor: 'quiet-hours' });
+    expect(deferForQuietHours(row, until, START)).toMatchObject({ retryAt: until, waitsFor: 'quiet-hours' });
   });
 
   it.each([
@@ -76,12 +76,12 @@ describe('a notification checked against quiet hours', () => {
     ['is claimed', notification({ claim: { doing: 'post', until: START } })],
     ['is due later anyway', notification({ retryAt: until + 1 })],
   ])('does not wait if it %s', (_what, row) => {
-    expect(deferForQuietHours(row, until)).toBe(row);
+    expect(deferForQuietHours(row, until, START)).toBe(row);
   });
 
   it('does not wait if no quiet hours apply', () => {
     const row = notification();
 
-    expect(deferForQuietHours(row, undefined)).toBe(row);
+    expect(deferForQuietHours(row, undefined, START)).toBe(row);
   });
 });

@@ -79,6 +79,7 @@ const TO_BEN: NotificationPlan = { created: [{ kind: 'request', step: 0, round: 
 const saying = (sequence: number, text: string): Snapshot => ({
   record: RECORD,
   sequence,
+  workingHoursFor: () => undefined,
   groupOf: () => undefined,
   obsoleteReason: () => undefined,
   isAwaited: () => false,

@@ -48,6 +48,7 @@ function snapshotOf(template: Template, subject: Subject): Snapshot {
     record: 'example',
     sequence: 1,
     subject,
+    workingHoursFor: () => undefined,
     groupOf: () => undefined,
     obsoleteReason: () => undefined,
     isAwaited: () => false,

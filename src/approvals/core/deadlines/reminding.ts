@@ -1,12 +1,12 @@
 import type { PersonId } from '../../../base/shared/brand';
-import { type Question, questionAt } from '../commands/questions';
+import { isWaitingForAnswer, type Question, questionAt } from '../commands/questions';
 import type { Approval } from '../model';
 import { readerSeat } from '../steps/seat';
 import { readersOf } from '../steps/steps';
 import { awaitedIn } from '../steps/vote';
 import { turnsOf } from '../turns/turns';
 
-/** Says whom a person can remind by hand. No one reminds an approver who waits for their own answer. */
+/** Says who can be reminded, by hand or on schedule. No one reminds an approver who waits for their own answer. */
 
 /** Whether the step waits for anyone whom the reader could remind. Says nothing of their right to do so. */
 export function canRemindIn(approval: Approval, stepIndex: number, reader: PersonId): boolean {
@@ -24,6 +24,12 @@ export function peopleRemindedBy(approval: Approval, stepIndex: number, sender: 
   const people = new Set([...awaitedIn(approval, step), ...possibleDecidersIn(approval, stepIndex)]);
   return [...people].filter((person) => person !== sender && !askers.includes(person));
 }
+
+export const isAwayNow = ({ away = [] }: Approval, person: PersonId): boolean => away.some(({ id }) => id === person);
+
+/** Whether a scheduled reminder would be of no use to this approver. */
+export const isSparedReminder = (approval: Approval, stepIndex: number, person: PersonId): boolean =>
+  isAwayNow(approval, person) || isWaitingForAnswer(approval, stepIndex, person);
 
 /** The approvers and delegates who can decide in the step. */
 export const possibleDecidersIn = (approval: Approval, stepIndex: number): readonly PersonId[] =>

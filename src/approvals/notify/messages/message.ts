@@ -2,6 +2,7 @@ import type { Instant, PersonId } from '../../../base/shared/brand';
 import { shortListParts } from '../../../base/shared/format';
 import { stepLabel } from '../../../base/shared/steps/step-names';
 import type { Notification, PlannedNotification } from '../../../messaging/core/model';
+import { readyAtOf } from '../../../messaging/core/quiet';
 import { readsFromOutside } from '../../../messaging/core/stored-access';
 import type { Statement } from '../../../messaging/templates/catalog';
 import type { MessageContent } from '../../../messaging/templates/content';
@@ -100,7 +101,7 @@ export const asOf = (step: Step, at: Instant): Step => ({
  */
 export function overdueIn({ approval, row, isEmail }: MessageSource): Instant | undefined {
   const since = stepOverdueSince(approval.steps[row.step]);
-  return isEmail && since !== undefined && (row.createdAt ?? since) < since ? undefined : since;
+  return isEmail && since !== undefined && (readyAtOf(row) ?? since) < since ? undefined : since;
 }
 
 /** Builds a message from the catalog's template `type`. `values` add to the variables that every template has. */
@@ -109,8 +110,9 @@ export function say(source: MessageSource, type: MessageType, values: Values = {
   const overdueSince = overdueIn(source);
   const { definition, requester, steps, subject } = approval;
   const step = steps[row.step];
-  // An email uses the counts from when it was created, so that a retry has the same text.
-  const counts = step && shownTally(isEmail && row.createdAt !== undefined ? asOf(step, row.createdAt) : step);
+  // An email uses the counts from its first attempt, so that a retry has the same text.
+  const frozenAt = isEmail ? readyAtOf(row) : undefined;
+  const counts = step && shownTally(frozenAt === undefined ? step : asOf(step, frozenAt));
   const common: Values = {
     isVote: step?.vote !== undefined,
     approvals: counts?.approved,

@@ -1,5 +1,6 @@
 import { type Instant, isExternal, type PersonId } from '../../../base/shared/brand';
 import { reminderNumber } from '../../../messaging/core/keys';
+import { readyAtOf } from '../../../messaging/core/quiet';
 import { replacementOf, requestRoundOf, showsOnlyLink } from '../../../messaging/core/replaced';
 import { readsFromOutside } from '../../../messaging/core/stored-access';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
@@ -136,8 +137,8 @@ const earlierStepNotes = ({ approval, row, isEmail }: MessageSource): readonly P
 /** The list of decisions omits rejections, because the message already quotes them further up. */
 const isNoRejection = ({ decision }: StepDecision): boolean => decision.kind !== 'reject';
 
-/** An email shows the state at its creation, so that a retry has the same text. */
-const frozenAt = ({ isEmail, row }: MessageSource): Instant | undefined => (isEmail ? row.createdAt : undefined);
+/** An email shows the state at its first attempt, so that a retry has the same text. */
+const frozenAt = ({ isEmail, row }: MessageSource): Instant | undefined => (isEmail ? readyAtOf(row) : undefined);
 
 /** The room in a Slack message's body for an outside reader's own words and the reply. */
 const MAX_EXCHANGE_CHARS = 2_300;

@@ -4,11 +4,10 @@ import { requestRoundOf } from '../../../messaging/core/replaced';
 import { awaitsRestore, isSubjectGone } from '../../core/approval';
 import type { Approval } from '../../core/model';
 import { turnsOf } from '../../core/turns/turns';
-import { isModeratorReminder, turnStartOf } from '../keys';
 import { noticeTypeOf, taskOfNotice } from '../notices';
 import { isNoticeOfTurn } from '../turn-notice';
 import { isAwaited, obsoleteReason } from './obsolete';
-import { isLastCall } from './reminder-rounds';
+import { isLastCall, remindsOfTurn } from './reminder-rounds';
 
 /**
  * Without an email service, a mention in a page's comment replaces an email. A comment is public and permanent, so
@@ -52,12 +51,4 @@ export function reminderGroupOf(approval: Approval, row: Notification): string |
   const task = ownTopicOf(row) === 'question-reminder' ? 'answer' : taskOfNotice(row);
   const turns = turnsOf(approval).filter((turn) => turn.task === task && turn.who === row.recipient);
   return `${task}-${row.step}-${Math.max(0, ...turns.map(({ since }) => since))}`;
-}
-
-/** Recognizes the notices that `reminders.ts` plans. */
-function remindsOfTurn(row: Notification): boolean {
-  const topic = ownTopicOf(row);
-  if (topic === 'vote-turn') return isModeratorReminder(row);
-  if (topic === 'changes-requested' || topic === 'outdated') return turnStartOf(row) === undefined;
-  return topic === 'question-reminder';
 }

@@ -1,9 +1,11 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { reminderNumber } from '../../../messaging/core/keys';
 import type { PlannedNotification } from '../../../messaging/core/model';
+import { isDeferred } from '../../../messaging/core/quiet';
 import { requestRoundOf } from '../../../messaging/core/replaced';
 import { CLOSED_SINCE } from '../../../site/subjects/core/closure';
 import { stepOverdueSince } from '../../core/deadlines/overdue';
+import { isSparedReminder } from '../../core/deadlines/reminding';
 import type { Approval, OpenStep } from '../../core/model';
 import { readerSeat } from '../../core/steps/seat';
 import { exclusionReason, isUndecided, readersOf, roundOf } from '../../core/steps/steps';
@@ -62,17 +64,26 @@ function obsoleteReasonForReader(approval: Approval, planned: PlannedNotificatio
   if (isSuperseded(step, planned, recipient)) return 'asked-anew-before-sent';
 
   const seat = readerSeat(approval, recipient, index);
-  if (seat.ok) return kind === 'reminder' ? pausedReason(approval, step) : undefined;
-  return seat.error === 'already-decided' ? 'decided-before-sent' : notAskedReason(approval, index, recipient);
+  if (!seat.ok)
+    return seat.error === 'already-decided' ? 'decided-before-sent' : notAskedReason(approval, index, recipient);
+  if (kind !== 'reminder') return undefined;
+  return hasBecomeSpared(approval, step, planned) ? 'spared-before-sent' : pausedReason(approval, step);
 }
 
-/** Whether the reader has a newer request or, in an overdue or extended step, a newer reminder. */
+/** Whether the reader went away, or asked a question, while their scheduled reminder waited. */
+function hasBecomeSpared(approval: Approval, step: OpenStep, reminder: PlannedNotification): boolean {
+  const { step: index, recipient } = reminder;
+  const isByHand = reminderNumber(reminder) === step.remindedBy?.number;
+  return isDeferred(reminder) && !isByHand && recipient !== undefined && isSparedReminder(approval, index, recipient);
+}
+
+/** Whether the reader has a newer request, or a newer reminder that would arrive together with this one. */
 function isSuperseded(step: OpenStep, planned: PlannedNotification, recipient: PersonId): boolean {
   const round = requestRoundOf(planned);
   if (round !== undefined && round < (readersOf(step).get(recipient) ?? 0)) return true;
   if (planned.kind !== 'reminder' || isLastCall(step, planned)) return false;
-  // Reminders that an outage held up must not arrive together.
-  const mayPileUp = stepOverdueSince(step) !== undefined || step.clock?.extensions !== undefined;
+  // A reminder is held up by its reader's hours or, in an overdue or extended step, by an outage.
+  const mayPileUp = isDeferred(planned) || stepOverdueSince(step) !== undefined || step.clock?.extensions !== undefined;
   return mayPileUp && reminderNumber(planned) < step.reminders;
 }
 

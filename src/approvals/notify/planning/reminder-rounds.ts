@@ -1,9 +1,10 @@
 import { range } from '../../../base/shared/range';
 import { reminderNumber } from '../../../messaging/core/keys';
-import type { PlannedNotification } from '../../../messaging/core/model';
+import { ownTopicOf, type PlannedNotification } from '../../../messaging/core/model';
 import { MAX_REMINDERS } from '../../../messaging/core/replaced';
 import { silenceClockOf } from '../../core/deadlines/overdue';
 import type { Step } from '../../core/model';
+import { isModeratorReminder, turnStartOf } from '../keys';
 
 /** The numbers of the step's reminders that are kept up to date, oldest first. */
 export const recentReminders = ({ reminders = 0 }: Step): readonly number[] =>
@@ -21,3 +22,11 @@ const MAX_LISTED_REMINDERS = 50;
  */
 export const olderReminders = ({ reminders = 0 }: Step): readonly number[] =>
   range(Math.max(1, reminders - MAX_LISTED_REMINDERS + 1), reminders - MAX_REMINDERS);
+
+/** Recognizes the notices that `reminders.ts` plans. */
+export function remindsOfTurn(row: PlannedNotification): boolean {
+  const topic = ownTopicOf(row);
+  if (topic === 'vote-turn') return isModeratorReminder(row);
+  if (topic === 'changes-requested' || topic === 'outdated') return turnStartOf(row) === undefined;
+  return topic === 'question-reminder';
+}

@@ -1,10 +1,9 @@
-import type { PersonId } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import { reminderKey } from '../../../messaging/core/keys';
 import type { PlannedNotification } from '../../../messaging/core/model';
-import { isWaitingForAnswer, questionAt } from '../../core/commands/questions';
+import { questionAt } from '../../core/commands/questions';
 import { withOwner } from '../../core/customer';
-import { peopleRemindedBy, possibleDecidersIn } from '../../core/deadlines/reminding';
+import { isAwayNow, isSparedReminder, peopleRemindedBy, possibleDecidersIn } from '../../core/deadlines/reminding';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
 import { isRespondingEditor } from '../../core/turns/edit-state';
@@ -42,18 +41,15 @@ export function remindersOf(approval: Approval, entry: Entry, all: readonly Entr
 const turnsToRemind = (approval: Approval, task: TurnTask, step: number): readonly ApprovalTurn[] =>
   TURN_RULES[task].hasReminders ? turnsOf(approval).filter((turn) => turn.task === task && turn.step === step) : [];
 
-const isAway = ({ away = [] }: Approval, person: PersonId): boolean => away.some(({ id }) => id === person);
-
 const canAct = (approval: Approval, { who }: ApprovalTurn): boolean =>
-  !isAway(approval, who) && lastCheckOf(approval, who)?.obstacle === undefined;
+  !isAwayNow(approval, who) && lastCheckOf(approval, who)?.obstacle === undefined;
 
 function decisionReminders(approval: Approval, { step, by, number }: StepReminded): Rows {
   if (turnsToRemind(approval, 'decide', step).length === 0) return [];
   // A manual reminder is sent even if the person is away, because the sender has seen the absence.
   const byHand = by.type === 'account' ? peopleRemindedBy(approval, step, by.accountId) : undefined;
-  const isSpared = (person: PersonId) => isAway(approval, person) || isWaitingForAnswer(approval, step, person);
   return possibleDecidersIn(approval, step)
-    .filter((person) => (byHand === undefined ? !isSpared(person) : byHand.includes(person)))
+    .filter((person) => (byHand === undefined ? !isSparedReminder(approval, step, person) : byHand.includes(person)))
     .map((recipient) => reminderKey({ step, recipient, number }));
 }
 

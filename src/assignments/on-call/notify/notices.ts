@@ -34,6 +34,8 @@ type NoticeType = {
   readonly content: Content;
   /** What a sent notice says once it has no content. By default, it says that it is out of date. */
   readonly ended?: (schedule: Schedule) => ScheduleContent;
+  /** Whether delivery holds the notice until its reader's office hours. The schedule times its own reminders. */
+  readonly waitsForWorkingHours: boolean;
   /** Set if the notice is sent even during quiet hours. */
   readonly isUrgent?: true;
   /** The pool tab that the notice links to. By default, it links to the schedule. */
@@ -66,68 +68,80 @@ const swapContent =
 const NOTICES: Record<ScheduleTopic, NoticeType> = {
   'shift-started': {
     label: 'Shift started',
+    waitsForWorkingHours: false,
     isObsolete: hasNoContent,
     isUrgent: true,
     content: storedNoticeContent('shift-started', shiftStarted),
   },
   'shift-ahead': {
     label: 'Shift reminder',
+    waitsForWorkingHours: false,
     isObsolete: hasNoContent,
     content: storedNoticeContent('shift-ahead', shiftsAhead),
   },
   'shifts-changed': {
     label: 'Shifts changed',
+    waitsForWorkingHours: false,
     isObsolete: hasNoContent,
     content: storedNoticeContent('shifts-changed', shiftsChanged),
   },
   gap: {
     label: 'Nobody on call',
+    waitsForWorkingHours: false,
     isObsolete: hasNoContent,
     content: storedNoticeContent('gap', ({ standsInFor }, schedule) => gapsFound(schedule, standsInFor)),
   },
   'user-group': {
     label: 'On-call group not updated',
+    waitsForWorkingHours: false,
     isObsolete: hasNoContent,
     content: storedNoticeContent('user-group', userGroupFailed),
     ended: userGroupNoticeEnded,
   },
   'new-lead': {
     label: 'New lead',
+    waitsForWorkingHours: false,
     isObsolete: hasNoContent,
     tab: 'people',
     content: storedNoticeContent('new-lead', () => onCallCatalog.say('new-lead')),
   },
   'set-away': {
     label: 'Marked as away',
+    waitsForWorkingHours: false,
     isObsolete: hasNoContent,
     tab: 'people',
     content: storedNoticeContent('set-away', absenceChanged),
   },
   'set-back': {
     label: 'Marked as back',
+    waitsForWorkingHours: false,
     isObsolete: hasNoContent,
     tab: 'people',
     content: storedNoticeContent('set-back', absenceChanged),
   },
   'going-away': {
     label: 'While you’re away',
+    waitsForWorkingHours: false,
     isObsolete: hasNoContent,
     // The notifier replaces this with the person's work and shifts, which the schedule doesn't hold.
     content: storedNoticeContent('going-away', () => OUTDATED_CONTENT),
   },
   'swap-request': {
     label: 'Swap requested',
+    waitsForWorkingHours: false,
     // A request has buttons only while it is open.
     isObsolete: (content) => content?.buttons === undefined,
     content: swapContent(swapRequestContent),
   },
   'swap-outcome': {
     label: 'Outcome of a swap request',
+    waitsForWorkingHours: false,
     isObsolete: hasNoContent,
     content: swapContent(swapOutcomeContent),
   },
   [CLOSING_EMAIL]: {
     label: 'Request closed',
+    waitsForWorkingHours: false,
     isObsolete: hasNoContent,
     content: swapContent(swapRequestContent),
   },

@@ -5,6 +5,7 @@ import type { Ports } from '../../../base/ports';
 import { toAccountId } from '../../../base/shared/brand';
 import { lazily } from '../../../base/shared/lazily';
 import { NEVER } from '../../../base/time/instant';
+import { officeHoursIn } from '../../../base/time/office-hours';
 import type { LateAnswers } from '../../../messaging/bridge/clicks/late-answers';
 import type { PlannedNotification } from '../../../messaging/core/model';
 import type { NotificationPlan, Notifier, Notify, Snapshot } from '../../../messaging/core/notifier';
@@ -88,6 +89,8 @@ export function createScheduleNotifier(deps: Deps): Notifier {
       obsoleteReason: (planned) => (isObsolete(planned) ? 'settled-before-sent' : undefined),
       isAwaited,
       closingEmailFor: (notice) => closingEmailFor(state, notice),
+      workingHoursFor: (planned) =>
+        scheduleNoticeTypeOf(planned)?.waitsForWorkingHours ? officeHoursIn('UTC') : undefined,
       isUrgent: (planned) =>
         scheduleNoticeTypeOf(planned)?.isUrgent === true || (newDutyStartOf(state, planned) ?? NEVER) <= at,
       deadlineOf: (planned) => newDutyStartOf(state, planned),

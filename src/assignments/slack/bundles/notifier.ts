@@ -1,9 +1,11 @@
 import { hasSubmissions } from '../../../base/ledger/stored-clicks';
 import { accountsAmong } from '../../../base/shared/brand';
+import { officeHoursIn } from '../../../base/time/office-hours';
 import { CLOSING_EMAIL, type Notification } from '../../../messaging/core/model';
 import type { Notifier, Notify, Snapshot } from '../../../messaging/core/notifier';
 import { withCause } from '../../../messaging/core/trace';
 import type { Directory } from '../../../site/people/directory';
+import { ASK_WAITS_FOR_WORKING_HOURS } from '../../notify/ask-rules';
 import { isExpiredOffer, waitForRouter } from '../../notify/expired-offer';
 import { bundleMessageKey } from '../../notify/keys';
 import { notReached } from '../../notify/messages/notice';
@@ -49,6 +51,7 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
       record: id,
       sequence,
       groupOf: () => undefined,
+      workingHoursFor: () => (ASK_WAITS_FOR_WORKING_HOURS[state.kind] ? officeHoursIn('UTC') : undefined),
       obsoleteReason({ topic }) {
         const isNeeded = topic === CLOSING_EMAIL ? hasEndedUnanswered : isWorthSending;
         return isNeeded ? undefined : 'settled-before-sent';

@@ -148,6 +148,8 @@ export function createSummaries(deps: Deps): Summaries {
     record,
     sequence: 1,
     groupOf: () => undefined,
+    // A summary is planned for the start of its pool's working day.
+    workingHoursFor: () => undefined,
     obsoleteReason(row) {
       const isCurrent = period !== undefined && summaryMorning(row) === period.morning;
       const isStillReader = readersOf(period).some((id) => id === row.recipient);

@@ -10,11 +10,12 @@ import type { Access } from '../../../site/subjects/core/access';
 import { type ListRef, MAX_SINGLE_MESSAGES, type Notification } from '../../core/model';
 import { type ListEntry, type Notifier, type Snapshot, urgencyOf } from '../../core/notifier';
 import { markClaimed } from '../../core/progress';
-import { hasFailedInSlack, unlessNearDeadline } from '../../core/quiet';
+import { hasFailedInSlack } from '../../core/quiet';
 import { toStoredAccess } from '../../core/stored-access';
 import { judgeOutage } from '../../core/waiting';
 import { toDeliveryTasks } from '../due';
 import { checkReadersAccess, type ReadersAccessDeps } from '../hiding/hide-subject';
+import { computeQuietUntil, type ReaderHours } from '../reader-hours';
 import type { NotificationStore } from '../store';
 import { awaitsList, holdDuringOutage, holdForRestOfDay, listEntryOf, releaseFromList } from './rows';
 
@@ -43,6 +44,8 @@ export const ROWS_AT_ONCE = 8;
 /** Leaves enough of the task's time to claim the rows, and to store that they were sent. */
 const MAX_CHECKED_ROWS = 300;
 const ROWS_WORTH_SENDING = 40;
+/** Looking back this much further finds the rows that waited for quiet hours, or for working hours over a long weekend. */
+const LONGEST_WAIT_MS: Record<ListRef['kind'], number> = { request: DAY_MS, reminder: 4 * DAY_MS, notice: 4 * DAY_MS };
 
 /** Finds the rows that wait for a reader's list, and hands those that can't be in it back to delivery. */
 export function createCollector(deps: CollectorDeps) {
@@ -50,18 +53,17 @@ export function createCollector(deps: CollectorDeps) {
   /** `oldest` is when the oldest waiting row was created. `hasMore` says that rows are left for another list. */
   async function collect(
     list: ListRef,
-    { oldest, quietUntil }: { oldest: Instant; quietUntil: Instant | undefined },
+    { oldest, reader }: { oldest: Instant; reader: ReaderHours },
   ): Promise<{ members: readonly ListMember[]; hasMore: boolean }> {
     const at = clock.now();
-    // Quiet hours hold a row for less than a day, so looking back one more day finds those rows too.
-    const unsent = await notifications.loadUnsent(list, Math.min(oldest, at) - DAY_MS);
+    const unsent = await notifications.loadUnsent(list, Math.min(oldest, at) - LONGEST_WAIT_MS[list.kind]);
     const waiting = await holdEarlyRows(unsent.filter((row) => awaitsList(row, at)));
     if (waiting.length <= MAX_SINGLE_MESSAGES) {
       await sendSingly(waiting);
       return { members: [], hasMore: false };
     }
 
-    const results = await checkInTime(waiting.slice(0, MAX_CHECKED_ROWS), quietUntil);
+    const results = await checkInTime(waiting.slice(0, MAX_CHECKED_ROWS), reader);
     await sendSingly(waiting.filter((_, index) => results[index] === 'alone'));
     await queueDelivery(waiting.filter((_, index) => results[index] === 'quiet'));
     const checked = results.filter((result) => typeof result === 'object');
@@ -95,12 +97,12 @@ export function createCollector(deps: CollectorDeps) {
    * Checks rows until the time is up. Any error but an outage fails the task, unless it is temporary and enough rows
    * came before it. Then the list goes out with those, because starting over would meet the same rate limit.
    */
-  function checkInTime(rows: readonly Notification[], quietUntil: Instant | undefined): Promise<readonly RowCheck[]> {
+  function checkInTime(rows: readonly Notification[], reader: ReaderHours): Promise<readonly RowCheck[]> {
     let hasFailed = false;
     return inParallel(ROWS_AT_ONCE, [...rows.entries()], async ([index, row]) => {
       if (hasFailed || isTimeUp(clock)) return 'unchecked';
       try {
-        return await checkRow(row, quietUntil);
+        return await checkRow(row, reader);
       } catch (error) {
         if (!(error instanceof TransientError) || index < ROWS_WORTH_SENDING) throw error;
         hasFailed = true;
@@ -109,12 +111,12 @@ export function createCollector(deps: CollectorDeps) {
     });
   }
 
-  async function checkRow(row: Notification, quietUntil: Instant | undefined): Promise<RowCheck> {
+  async function checkRow(row: Notification, reader: ReaderHours): Promise<RowCheck> {
     const snapshot = await loadSnapshot(row.record);
     const entry = snapshot && listEntryOf(row, snapshot, clock.now());
     if (snapshot === undefined || entry === undefined) return 'alone';
     // Quiet hours hold back only a row's first attempt.
-    if (!hasFailedInSlack(row) && unlessNearDeadline(quietUntil, snapshot.deadlineOf?.(row)) !== undefined)
+    if (!hasFailedInSlack(row) && (await computeQuietUntil(row, snapshot, reader, clock.now())) !== undefined)
       return 'quiet';
 
     return checkReader(row, snapshot, entry).catch((error: unknown) => {

@@ -21,7 +21,7 @@ import { nextListUpdateAt } from '../../core/list';
 import type { Notification, Operation, PlannedNotification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
 import { isReaderDropped } from '../../core/obsolete';
-import { isStillHeld, type Preferences, unlessNearDeadline } from '../../core/quiet';
+import { isStillHeld, unlessNearDeadline } from '../../core/quiet';
 import { waitLimitOf } from '../../core/stall';
 import { latestCorrelation } from '../../core/trace';
 import { WORDING, wordingIn } from '../../templates/store';
@@ -31,7 +31,8 @@ import type { Outages } from '../failures/outages';
 import { prepareAccessNotices } from '../hiding/access-notices';
 import { followAccessChanges } from '../hiding/lost-access';
 import { hasButtonFor, type OpenHome, openHomeIn, openHomeRef } from '../open-homes';
-import { type PreferenceStore, quietHoursEnd } from '../preferences';
+import type { PreferenceStore } from '../preferences';
+import { computeQuietUntil } from '../reader-hours';
 import { notificationKey } from '../store';
 import { deliverInOrder, splitOffWrites } from '../writes/ordered-writes';
 import { NEXT_RUN_MS } from '../writes/timing';
@@ -324,6 +325,8 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     }
     const account = readerAccountOf(planned);
     const readerPreferences = account === undefined ? undefined : preferences.of(account, values);
+    const profileZone = account && peopleFor(planned).get(account)?.timeZone;
+    const readerHours = { preferences: readerPreferences, profileZone };
     const respondBy = (snapshot.respondBy ?? snapshot.deadlineOf)?.(planned);
     let givenUpRow: Notification | undefined;
     const delivered = await deliverRow({
@@ -334,11 +337,11 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
       people: peopleFor(planned),
       reader: {
         wording: wordingIn(values, log),
-        timeZone: readerPreferences?.timeZone ?? defaultZoneOf(planned, batch),
+        timeZone: readerPreferences?.timeZone ?? profileZone ?? snapshot.timeZoneOf?.(planned),
         isBulk: batch.isBulk,
         isGone: (team) => !batch.site.workspaces.some((usable) => usable.team === team),
         address: createAddresser(planned, batch, readerPreferences?.mechanism),
-        quietUntil: quietUntilOf(planned, snapshot, readerPreferences),
+        quietUntil: await computeQuietUntil(row ?? planned, snapshot, readerHours, clock.now()),
         heldUntil: (latestRow, doing, at) =>
           Math.max(
             notBefore,
@@ -355,16 +358,6 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     });
     if (givenUpRow !== undefined) await pauses.stalls.noteGivenUp(givenUpRow.slack?.team, givenUpRow.createdAt);
     return delivered;
-  }
-
-  /** The end of the reader's quiet hours, or undefined if they don't hold this notification back. */
-  function quietUntilOf(
-    planned: PlannedNotification,
-    snapshot: Snapshot,
-    readerPreferences: Preferences | undefined,
-  ): Instant | undefined {
-    if (readerPreferences === undefined || snapshot.isUrgent?.(planned)) return undefined;
-    return unlessNearDeadline(quietHoursEnd(readerPreferences, clock.now()), snapshot.deadlineOf?.(planned));
   }
 
   /**
@@ -428,11 +421,6 @@ async function planForwardedNotices(
   const notices = (await inParallel(1, dropped, async (row) => (await snapshot.planForwarding?.(row)) ?? [])).flat();
   // Several rows may share a notice.
   return [...new Map(notices.map((notice) => [notificationKey(snapshot.record, notice), notice])).values()];
-}
-
-function defaultZoneOf(planned: PlannedNotification, { snapshot, peopleFor }: Batch): string | undefined {
-  const account = readerAccountOf(planned);
-  return (account && peopleFor(planned).get(account)?.timeZone) ?? snapshot.timeZoneOf?.(planned);
 }
 
 const distinctRefs = (refs: readonly StoreRef[]): readonly StoreRef[] => [

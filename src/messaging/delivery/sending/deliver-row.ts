@@ -55,7 +55,7 @@ type Reader = {
   readonly isGone: (team: SlackTeamId) => boolean;
   /** Adds the recipient's address to the row, if it is known. */
   readonly address: (row: Notification, at: Instant) => Notification;
-  /** The end of the reader's quiet hours. It delays only a new message's first attempt. */
+  /** The end of the reader's quiet hours, or the start of their work. It delays only a new message's first attempt. */
   readonly quietUntil?: Instant | undefined;
   /** The earliest time at which the operation can succeed, such as the end of a pause that Slack asked for. */
   readonly heldUntil: (row: Notification, doing: Operation, at: Instant) => Instant;
@@ -143,7 +143,7 @@ export function createRowDelivery(deps: RowDeliveryDeps) {
   async function createAndClaim({ planned, key, reader, snapshot }: RowToDeliver): Promise<ClaimResult> {
     const at = clock.now();
     const newRow = reader.address(newNotification(planned, { key, snapshot, at }), at);
-    const { row, isClaimed } = await claimOrHold(deferForQuietHours(newRow, reader.quietUntil), snapshot, reader);
+    const { row, isClaimed } = await claimOrHold(deferForQuietHours(newRow, reader.quietUntil, at), snapshot, reader);
     if ((await notifications.create(row)) === 'exists') return { type: 'lost' };
     return { type: isClaimed ? 'claimed' : 'done', row };
   }
@@ -341,9 +341,9 @@ function refreshRow(row: Notification, snapshot: Snapshot, reader: Reader, at: I
   const { address, isGone, quietUntil } = reader;
   const applied = applySnapshot(settleExpiredClaim(withUnansweredWrite(row, at), at), snapshot);
   const updated = withLinkAccess(applied, snapshot, at);
-  if (updated.claim !== undefined) return deferForQuietHours(updated, quietUntil);
+  if (updated.claim !== undefined) return deferForQuietHours(updated, quietUntil, at);
   // A request can reopen long after its workspace has gone, as after an undo.
   const mustAskAgain =
     isCutOff(updated, isGone) && !mayHaveEmailCopy(updated) && snapshot.obsoleteReason(updated) === undefined;
-  return deferForQuietHours(address(mustAskAgain ? markStranded(updated, at) : updated, at), quietUntil);
+  return deferForQuietHours(address(mustAskAgain ? markStranded(updated, at) : updated, at), quietUntil, at);
 }
