@@ -391,7 +391,7 @@ it('reminds the requester of requested changes only on working days', async () =
 
   const [step] = (await engine.stateOf(id)).steps;
   const days = step?.status === 'returned' ? step.promptAt?.map((at) => new Date(at).toISOString().slice(0, 13)) : [];
-  expect(days).toEqual(['2026-03-10T09', '2026-03-11T09', '2026-03-12T09', '2026-03-13T09', '2026-03-16T09']);
+  expect(days).toEqual(['2026-03-10T16', '2026-03-11T16', '2026-03-12T16', '2026-03-13T16', '2026-03-16T16']);
 });
 
 describe('run', () => {
