@@ -1,7 +1,6 @@
 import { isExternal } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
 import { list } from '../../base/shared/format';
-import { officeHoursIn } from '../../base/time/office-hours';
 import { renderNote } from '../../messaging/blocks/render';
 import { DEACTIVATED } from '../../messaging/core/digest/digest';
 import type { PlannedNotification } from '../../messaging/core/model';
@@ -60,8 +59,8 @@ export function unknownValuesSnapshot(
     record: UNKNOWN_VALUES_RECORD,
     sequence: 1,
     groupOf: () => undefined,
-    // The check that finds these values runs at any hour.
-    workingHoursFor: () => officeHoursIn('UTC'),
+    // Like any fault, it is reported at once, because work may be going the wrong way.
+    workingHoursFor: () => undefined,
     obsoleteReason: (row) => (linesOf(row).length === 0 ? 'settled-before-sent' : undefined),
     isAwaited: () => false,
     accountsIn: (rows) => rows.flatMap(({ recipient }) => (recipient && !isExternal(recipient) ? [recipient] : [])),
