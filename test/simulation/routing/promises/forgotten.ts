@@ -13,6 +13,8 @@ const UNREPORTED_MS = 25 * 3_600_000;
 /** A person who goes away gets this long to hand over their work. */
 const GRACE_MINUTES = 10;
 
+const PAGING_MS = 24 * 3_600_000;
+
 const DAYTIME: Hours = { from: 8 * 60, to: 20 * 60 };
 
 /**
@@ -111,8 +113,14 @@ function isOverdue(day: Day, each: WorkCase, matching: PlannedRule, since: numbe
   const isAnyoneThere = [pool.lead, handleOf(ADMIN)].some((handle) => isPresent(day, handle, since, now));
   // Personal hours belong to a member, so a lead who has left the pool works its hours.
   const hours = pool.members.at(now)?.includes(pool.lead) ? pool : { ...pool, shifts: {} };
-  // An on-call rule wakes no one for work that waits for others, so a lead without working hours hears of it by day.
-  const wakesNoOne = rule.strategy === 'on-call' && waitsAt(day, each, now);
+  // An on-call rule wakes no one for such work, so a lead without working hours hears of it by day.
+  const wakesNoOne = rule.strategy === 'on-call' && (waitsAt(day, each, now) || hasPagingRunDown(each, now));
   const awake = wakesNoOne ? { ...hours, hours: hours.hours ?? DAYTIME } : hours;
+  // The clock jumps from one look to the next, so Baton can't use the lead's hours in between.
+  if (wakesNoOne && workingMinutes(awake, pool.lead, now - GRACE_MINUTES * 60_000, now) < GRACE_MINUTES) return false;
   return isAnyoneThere && workingMinutes(awake, pool.lead, since, now) > rule.acceptMinutes + GRACE_MINUTES;
 }
+
+/** Paging ends a day after its first question. */
+const hasPagingRunDown = ({ events }: WorkCase, now: number): boolean =>
+  events.some(({ type, outcome, at }) => (outcome === 'offered' || type === 'escalated') && now - at > PAGING_MS);

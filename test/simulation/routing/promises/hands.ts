@@ -62,7 +62,7 @@ function isStillAsked(person: string | undefined, before: readonly WorkEvent[], 
   return isOnCall && (last?.type === 'paged' || last?.because === 'timed-out');
 }
 
-/** Until urgent work has a yes, one still counts from a person whose offer someone else has passed on. */
+/** Until urgent work has a yes, one still counts from a person whose offer someone else has passed on, or overruled in Jira. */
 function wasPassedOver(person: string | undefined, before: readonly WorkEvent[], day: Day): boolean {
   const ends = ['accepted', 'released', 'closed', 'deferred'];
   const unanswered = before.slice(before.findLastIndex(({ type }) => ends.includes(type)) + 1);
@@ -70,7 +70,11 @@ function wasPassedOver(person: string | undefined, before: readonly WorkEvent[],
     const earlier = unanswered.slice(0, index);
     const offer = openOfferAfter(earlier);
     const hadOffer = offer?.to === person && ruleNamed(day, offer?.ruleName)?.strategy === 'on-call';
-    return type === 'requested' && by !== person && (hadOffer || isStillAsked(person, earlier, day));
+    return (
+      (type === 'requested' || type === 'overridden') &&
+      by !== person &&
+      (hadOffer || isStillAsked(person, earlier, day))
+    );
   });
 }
 
