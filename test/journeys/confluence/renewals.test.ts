@@ -325,6 +325,9 @@ describe('the lapses of one day', () => {
   const NO_RENEWAL = { validity: { days: 7 } };
   const lapsedList = (count: number) => `${count} approvals are no longer valid`;
   const hasLapsed = async (index: number) => (await book.approval('cleo', page(index))).lapsed === true;
+  /** Her own quiet hours replace working hours, so that notices reach her in the evening and at midnight. */
+  const keepCleoAwake = async () =>
+    accepted(await book.own('quiet-hours/save', 'cleo', { from: '03:00', to: '04:00', timeZone: 'UTC' }));
 
   it('happen at their exact times, and are one list after the last', async () => {
     await approved(8, NO_RENEWAL);
@@ -386,6 +389,7 @@ describe('the lapses of one day', () => {
 
   it('don’t wait for those of the next day', async () => {
     await approved(5, NO_RENEWAL, 4 * 60);
+    await keepCleoAwake();
     await pass(LAPSE_AT + 8 * HOUR_MS);
     expect(news('cleo')).toEqual([]);
 
@@ -394,8 +398,19 @@ describe('the lapses of one day', () => {
     expect(news('cleo')).toEqual([lapsedList(4)]);
   });
 
+  it('are one list on the next morning if the last comes after working hours', async () => {
+    await approved(4, NO_RENEWAL, 4 * 60);
+    for (const hours of [0, 4, 8, 12]) await pass(LAPSE_AT + hours * HOUR_MS);
+    expect(news('cleo')).toEqual([]);
+
+    await pass(LAPSE_AT + DAY_MS);
+
+    expect(news('cleo')).toEqual([lapsedList(4)]);
+  });
+
   it('are told when the day is over, even if the last is late', async () => {
     await approved(5, NO_RENEWAL);
+    await keepCleoAwake();
     await stallLast();
     await pass(LAPSE_AT + HOUR_MS);
     expect(news('cleo')).toEqual([]);
