@@ -54,6 +54,7 @@ it.each([
 
 it.each([
   ['a select that searches', /\bAsync\w*Select\b|\bloadOptions\b|select\/async/, []],
+  ['the words of a deadline', /\b(format(?!Deadline)\w+|momentText)\([\w.?]*\b(dueAt|dueOn|overdueSince)\b/, []],
   ['cached answers', /\bsetQuer(y|ies)Data\b/, ['api.ts']],
 ])('leaves %s to the shared code of the pages', (_, pattern, allowed) => {
   const cwd = 'static/app/src';

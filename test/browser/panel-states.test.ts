@@ -111,7 +111,7 @@ it('announces a request for changes once, and says first what should change', as
 it('gives an approver Slack’s buttons, and one row for each step of one person', async () => {
   await open(PANEL_STATES['second step']);
 
-  await textsOf('h2').toEqual([expect.stringMatching(/^Waiting for you, due Oct \d+$/)]);
+  await textsOf('h2').toEqual([expect.stringMatching(/^Waiting for you, due Oct \d+, \d+:\d\d\s[AP]M$/)]);
   await textsOf('article [data-appearance]').toEqual(['Approve', 'Request changes', 'Reject']);
   await textsOf(BLUE_BUTTONS).toEqual(['Approve']);
   await textsOf('ol > li').toEqual([

@@ -30,8 +30,8 @@ it.each<[string, string, Case]>([
   ['Waiting for Ben and Cleo', 'waiting', turn('decide', ['Ben', 'Cleo'])],
   ['Waiting for Ben or Cleo', 'waiting', turn('decide', ['Ben', 'Cleo'], { needsAnyOne: true })],
   ['Waiting for A, B, and 2 others', 'waiting', turn('decide', [...'ABCD'])],
-  ['Waiting for Ben, due Oct 14', 'waiting', turn('decide', ['Ben'], { dueAt: at(14) })],
-  ['Waiting for Ben, was due Oct 9', 'warning', turn('decide', ['Ben'], { dueAt: at(9) })],
+  [`Waiting for Ben, due Oct 14, ${formatTime(at(14))}`, 'waiting', turn('decide', ['Ben'], { dueAt: at(14) })],
+  [`Waiting for Ben, was due Oct 9, ${formatTime(at(9))}`, 'warning', turn('decide', ['Ben'], { dueAt: at(9) })],
   [
     'Waiting for you',
     'waiting',

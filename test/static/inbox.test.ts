@@ -42,7 +42,7 @@ it('sorts approvals and offers by due date, and those without one by age', () =>
 it('groups tasks by due date in the viewer’s time zone', () => {
   const at = (hour: number): number => new Date(2026, 9, 12, hour).getTime();
 
-  expect([at(9), at(24), at(25), undefined].map((dueAt) => groupOf({ dueAt }, at(10)))).toEqual([
+  expect([at(9), at(24) - 1, at(24), undefined].map((dueAt) => groupOf({ dueAt }, at(10)))).toEqual([
     'overdue',
     'today',
     'later',

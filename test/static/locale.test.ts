@@ -21,8 +21,8 @@ it.each([
   expect(formatNumber(3.3, { style: 'unit', unit: 'day', unitDisplay: 'long' })).toBe('3.3 days');
 });
 
-it('shows a due date without a time as that day', () => {
-  expect(dueText(Date.UTC(2099, 11, 31, 7, 59), '2099-12-30')).toBe('Due Dec 30, 2099');
+it('shows a due date without a time as that day, in the zone where it was chosen', () => {
+  expect(dueText(new Date(2099, 11, 30, 23, 59).getTime(), '2099-12-30')).toBe('Due Dec 30, 2099');
 });
 
 it('adds the year to a date only outside the current year', () => {

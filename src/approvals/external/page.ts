@@ -3,6 +3,7 @@ import type { Instant } from '../../base/shared/brand';
 import { type Html, html, NOTHING } from '../../base/shared/html';
 import type { PageAnswer } from '../../base/shared/html-page';
 import { stepLabel } from '../../base/shared/steps/step-names';
+import { deadlineText } from '../../messaging/blocks/deadline';
 import { mailTime } from '../../messaging/templates/mail';
 import { formatPhrase } from '../../messaging/templates/phrase';
 import type { SubjectName } from '../../site/subjects/core/model';
@@ -16,7 +17,7 @@ import { voidReasonOf } from '../core/verdict/verdict';
 import { CHANGED_SINCE, decidedText } from '../core/words';
 import { abstentionNotes } from '../notify/words/abstention';
 import { answerNotes } from '../notify/words/answer-notes';
-import { deadlineZoneOf, dueDayOf } from '../notify/words/due';
+import { deadlineZoneOf, shownDeadline } from '../notify/words/due';
 import { outcomeLabelOf, VOID_TEXT } from '../notify/words/status';
 import { decisionFields } from './decision-form';
 import { hiddenFields, renderTypedText, sharedForm, type UnsavedForm } from './form';
@@ -82,7 +83,8 @@ function renderAnswerNotes(
 
 function dueText(approval: Approval, step: OpenLinkState['step']): string {
   if (step.clock === undefined) return '';
-  const due = dueDayOf(approval, step.clock.dueAt) ?? mailTime(step.clock.dueAt, deadlineZoneOf(approval, step));
+  const timeZone = deadlineZoneOf(approval, step);
+  const due = deadlineText(shownDeadline(approval, step.clock.dueAt), timeZone, (at) => mailTime(at, timeZone));
   return stepOverdueSince(step) === undefined ? ` by ${due}` : `. It was due ${due}, and you can still decide`;
 }
 

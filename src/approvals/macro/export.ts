@@ -1,4 +1,5 @@
 import { isFormer, toPersonId } from '../../base/shared/brand';
+import { wordDeadline } from '../../base/shared/steps/deadline-words';
 import { calendarDay, dayAndTime, zoneName } from '../../base/time/instant';
 import {
   type AdfBlock,
@@ -64,7 +65,11 @@ function cellsOf(row: SignOffRow, { names, timeZone }: ExportContext): readonly 
 
 function dueText({ dueAt, dueOn }: SignOffRow, timeZone: string | undefined): string {
   if (dueAt === undefined) return '';
-  return `Due ${dueOn ? calendarDay(Date.parse(dueOn)) : dayAndTime(dueAt, timeZone)}`;
+  const parts = wordDeadline({ dueAt, dueOn }, timeZone, {
+    day: (date) => calendarDay(Date.parse(date)),
+    moment: (at) => dayAndTime(at, timeZone),
+  });
+  return `Due ${parts.join('')}`;
 }
 
 const fillIn = (parts: SignOffText, { names, timeZone }: ExportContext): string =>

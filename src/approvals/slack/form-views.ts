@@ -2,6 +2,7 @@ import type { InputBlock, KnownBlock, ModalView, MrkdwnElement, PlainTextOption 
 import { isExternal, type PersonId } from '../../base/shared/brand';
 import { stepFact } from '../../base/shared/steps/step-names';
 import { addressesIn } from '../../base/shared/text/addresses';
+import { deadlineText, zoneIn } from '../../messaging/blocks/deadline';
 import {
   context,
   label,
@@ -41,7 +42,7 @@ import {
   earlierFields,
   type ShownChange,
 } from '../notify/words/changed';
-import { dueDayOf } from '../notify/words/due';
+import { shownDeadline } from '../notify/words/due';
 import { withVersion } from '../notify/words/sections';
 import { itemOf } from '../notify/words/status';
 
@@ -68,6 +69,8 @@ export async function renderDecisionForm(
   const named = [...(approver.id === by ? [] : [approver.id]), ...namedInFields(approval), ...namedInChanges(sections)];
   const customer = isForCustomer(approval, kind) ? customerOf(approval) : undefined;
   if (customer !== undefined) named.push(customer);
+  // Only a due date without a time needs the reader's zone.
+  if (approval.due !== undefined) named.push(by);
   const people: People = named.length === 0 ? new Map() : await findPeople(named);
   const customerHint = publicWordsText(customer && people.get(customer)?.name);
   const factsForDelegate = approver.id === by ? [] : delegateFacts(approval, seat, by, people);
@@ -83,7 +86,7 @@ export async function renderDecisionForm(
       ...(isExternal(by) ? [] : fieldBlocks(approval, people, earlierFields(approval, approver, change))),
       ...confirmationBlocks(approval, kind, change),
       ...overruleWarningBlocks(approval, step, kind),
-      ...context([...facts, ...factsForDelegate, ...dueFacts(approval, step)]),
+      ...context([...facts, ...factsForDelegate, ...dueFacts(approval, step, zoneIn(people, by))]),
       ...(kind === 'vote' ? voteBlocks(seat, by) : []),
       {
         ...commentInput(COMMENT_LABEL[kind], needsComment(step, kind)),
@@ -112,9 +115,9 @@ const delegateFacts = (approval: Approval, seat: Seat, by: PersonId, people: Peo
   ...(isOwnRequest(approval, seat, by) ? [mrkdwn('*This is your own request*')] : []),
 ];
 
-function dueFacts(approval: Approval, { clock }: OpenStep): MrkdwnElement[] {
+function dueFacts(approval: Approval, { clock }: OpenStep, timeZone: string | undefined): MrkdwnElement[] {
   if (clock === undefined) return [];
-  const due = dueDayOf(approval, clock.dueAt) ?? slackDate(clock.dueAt);
+  const due = deadlineText(shownDeadline(approval, clock.dueAt), timeZone);
   return [mrkdwn(`${clock.overdue ? 'Overdue since' : 'Due'} ${due}`)];
 }
 

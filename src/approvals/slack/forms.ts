@@ -2,6 +2,7 @@ import type { ModalView } from '@slack/types';
 import { type ApprovalId, type Instant, isExternal, type PersonId } from '../../base/shared/brand';
 import { entryOf } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
+import { zoneIn } from '../../messaging/blocks/deadline';
 import { productOf } from '../../messaging/blocks/elements';
 import type { RefusedClick, UserAction } from '../../messaging/bridge/engine';
 import { readsFromOutside } from '../../messaging/core/stored-access';
@@ -191,9 +192,9 @@ async function renderDetailsForm(
   if (!allowed.ok) return allowed;
   const view = allowed.value;
   const card = cardOf(view, { id: by, seat: decisionOffer(approval, by, { at }) });
-  const named = [...new Set([...peopleInTimeline(view), ...namedInChanges(card.sections)])];
+  const named = [...new Set([...peopleInTimeline(view), ...namedInChanges(card.sections), by])];
   const [people, comments] = await Promise.all([findPeople(named), loadComments(approval.id)]);
-  return ok(renderDetails(view, { people, comments, at }, card));
+  return ok(renderDetails(view, { people, comments, at, timeZone: zoneIn(people, by) }, card));
 }
 
 /** Calls neither Jira nor Confluence. Access is checked when the question is submitted. */

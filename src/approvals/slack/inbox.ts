@@ -49,7 +49,7 @@ import { button, messageButtons, openButton, readButtons, remindButton, restartB
 import { blockIdOf, listBlockId } from '../notify/slack/seen';
 import { type SlackContentPolicy, slackTaskView, slackView, type ViewForSlack } from '../notify/slack/view';
 import { answerNotes, type NoteOptions } from '../notify/words/answer-notes';
-import { dueDayOf } from '../notify/words/due';
+import { dueDateOf } from '../notify/words/due';
 import { sectionsToVouchFor, withVersion } from '../notify/words/sections';
 import { hasOnlyApprover, progressText } from '../notify/words/status';
 import { HOLD_UP_LABELS, namedCauseOf } from '../notify/words/wait-state';
@@ -152,7 +152,7 @@ export function toTask(waiting: ViewForSlack<WaitingApproval>, account: AccountI
     ].join(' · '),
     since: waitingSince(waiting),
     dueAt: dueOf(waiting),
-    dueDay: dueDayOf(approval, dueOf(waiting)),
+    dueOn: dueDateOf(approval, dueOf(waiting)),
     isOverdue: stepOverdueSince(step) !== undefined,
     inPlaceOf: inPlaceOf(waiting, account),
     holdsUp: waiting.type !== 'decide',

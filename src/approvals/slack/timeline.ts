@@ -2,6 +2,7 @@ import type { Instant, PersonId } from '../../base/shared/brand';
 import { MINUTE_MS } from '../../base/shared/durations';
 import { plural } from '../../base/shared/format';
 import { numberedStep } from '../../base/shared/steps/step-names';
+import { deadlineText } from '../../messaging/blocks/deadline';
 import { personIn, slackDate } from '../../messaging/blocks/elements';
 import { escapeMrkdwn } from '../../messaging/blocks/limits';
 import { withMrkdwnLinks } from '../../messaging/blocks/links';
@@ -12,7 +13,7 @@ import { type NotAsked, notAskedIn } from '../core/cover/not-asked';
 import type { Approval, Approver, Decision, OpenStep, Step } from '../core/model';
 import { withShownReasons } from '../core/turns/editor-seats';
 import { DECIDED, excludedText } from '../core/words';
-import { dueDayOf } from '../notify/words/due';
+import { shownDeadline } from '../notify/words/due';
 import { hadEditedText } from '../notify/words/had-edited';
 import { closingReason, progressText } from '../notify/words/status';
 
@@ -26,6 +27,8 @@ export type TimelineData = {
   readonly addresses?: readonly string[];
   readonly at: Instant;
   readonly due?: Approval['due'];
+  /** The reader's. */
+  readonly timeZone?: string;
 };
 
 /** `notAsked` is about the step at hand. */
@@ -146,7 +149,9 @@ function runningFacts(
   const escalated = clock?.escalated ?? 0;
   return [
     ...(deadlock === undefined ? [] : ['stuck']),
-    ...(clock === undefined ? [] : [`${dueLabel} ${dueDayOf(timeline, clock.dueAt) ?? slackDate(clock.dueAt)}`]),
+    ...(clock === undefined
+      ? []
+      : [`${dueLabel} ${deadlineText(shownDeadline(timeline, clock.dueAt), timeline.timeZone)}`]),
     ...(reminders === 0 ? [] : [`reminded ${times(reminders)}`]),
     ...(escalated === 0 ? [] : [`escalated ${times(escalated)}`]),
   ];

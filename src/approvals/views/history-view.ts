@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import type { PersonId } from '../../base/shared/brand';
 import type { TextWithPeople } from '../../base/shared/text/with-people';
+import { calendarDay, zoneName } from '../../base/time/instant';
 import { ARCHIVE_NAMES } from '../../site/subjects/core/archives';
 import { changeText, partName } from '../../site/subjects/core/change-text';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
@@ -334,8 +335,9 @@ function dueDateText(approval: Approval, { due, steps }: EventOf<'due-date.moved
   return ` extended the due date of ${stepNames(approval, steps)} to ${dateIn(due)}`;
 }
 
+/** The history has the same text for every reader, so it names the zone in which the day ends. */
 const dateIn = ({ at, timeZone }: NonNullable<Approval['due']>): string =>
-  new Intl.DateTimeFormat('en-US', { dateStyle: 'medium', timeZone }).format(at);
+  `${calendarDay(at, timeZone)} (${zoneName(at, timeZone)})`;
 
 const EXTENDED_BECAUSE = {
   pause: 'Atlassian’s hourly API limit had paused Baton',

@@ -86,6 +86,7 @@ export function createBridge(deps: BridgeDeps) {
     (await import('./task-runner')).createTaskRunner({
       ...deps,
       senders,
+      loadKnownPeople,
       fetchPeople,
       progress,
       answers,

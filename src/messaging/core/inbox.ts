@@ -40,8 +40,8 @@ export type OpenTask = OpenItem & {
   readonly requester?: PersonId;
   readonly since: Instant;
   readonly dueAt?: Instant;
-  /** Shown instead of `dueAt` for a due date without a time. */
-  readonly dueDay?: string;
+  /** `YYYY-MM-DD`. Set if the due date has no time. */
+  readonly dueOn?: string;
   /** Set if the task keeps waiting although `dueAt` has passed. */
   readonly isOverdue?: boolean;
   /** Set if the reader acts as this person's delegate. */
@@ -120,9 +120,6 @@ export const clickAtHome = <C>(
 ): Submission<C> | undefined => submitted.findLast(({ by, answerTo }) => by === account && answerTo?.atHome === true);
 
 export const EMPTY_INBOX_TEXT = 'Nothing is waiting for you.';
-
-/** The words before a task's deadline. */
-export const dueWords = ({ isOverdue }: Pick<OpenTask, 'isOverdue'>): string => (isOverdue ? 'overdue since' : 'due');
 
 /** Sorts blocking tasks first, then by deadline, then by age. Paused tasks come last. */
 export const mostUrgentFirst = (one: OpenTask, other: OpenTask): number =>

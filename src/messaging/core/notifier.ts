@@ -217,8 +217,8 @@ export type ListEntry = ListRef & {
    */
   readonly unnamed?: Pick<ListEntry, 'subject' | 'facts'>;
   readonly dueAt?: Instant;
-  /** Shown instead of `dueAt` for a due date without a time. */
-  readonly dueDay?: string;
+  /** `YYYY-MM-DD`. Set if the due date has no time. */
+  readonly dueOn?: string;
   /** What else the reader needs to choose among the lines. */
   readonly facts?: readonly ListFact[];
   /** The parts that were compared with the last approval, such as "text". Set only if none of them has changed. */

@@ -2,6 +2,7 @@ import type { Instant } from '../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
 import { plural } from '../../base/shared/format';
 import { calendarDay } from '../../base/time/instant';
+import { deadlinePhrase } from '../blocks/deadline';
 import type { ListEntry, ListFact } from '../core/notifier';
 import { formatPhrase, joinPhrases, type Phrase, type PhrasePart, phrase } from '../templates/phrase';
 
@@ -10,8 +11,9 @@ export type ListSetting = { readonly at: Instant; readonly timeZone?: string; re
 
 export const CHANGED = 'Changed';
 
-/** A date within this distance is shown with its time of day. Any other is shown as a day. */
+/** A date within this distance is shown with its time of day. Any other is shown as a day, unless it is a deadline. */
 const NEAR_MS = 2 * DAY_MS;
+const SLACK_DAY = '{date_short}';
 
 type SortedFacts = {
   /** The sentences that are true of all entries. */
@@ -24,30 +26,33 @@ type SortedFacts = {
 
 /** Sorts the facts of a list's open lines into those that are said once above them, and those that stay on a line. */
 export function sortFacts(entries: readonly ListEntry[], setting: ListSetting): SortedFacts {
-  const commonFacts = findCommonFacts(entries, setting);
+  const dueRange = dueRangeSentence(entries, setting);
+  const factsOfLine = (entry: ListEntry) => factsOf(dueRange ? { facts: entry.facts } : entry, setting);
+  const commonFacts = findCommonFacts(entries.map(factsOfLine), setting);
   const commonKeys = commonFacts.map((fact) => factKey(fact, setting));
   const comparison = comparisonSentence(entries);
   const definitionName = sharedValue(entries, 'purpose');
   const sentences = [
     ...(definitionName ? [[definitionName]] : []),
     ...commonFacts.map(({ text, forAll = text }) => forAll),
+    ...(dueRange ? [dueRange] : []),
     ...(comparison ? [[comparison]] : []),
   ];
   const haveAllChanged = comparison !== undefined && entries.every(({ isChanged }) => isChanged);
   return {
-    shared: withShortDates(joinPhrases(sentences.map(withPeriod), ' '), setting),
+    shared: joinPhrases(sentences.map(withPeriod), ' '),
     noteOf(entry) {
       const unchangedNote = entry.sameParts && comparison === undefined ? [[`Same ${entry.sameParts}`]] : [];
-      const lineFacts = factsOf(entry, setting.at).filter((fact) => !commonKeys.includes(factKey(fact, setting)));
-      return withShortDates(joinPhrases([...unchangedNote, ...lineFacts.map(({ text }) => text)], ' · '), setting);
+      const lineFacts = factsOfLine(entry).filter((fact) => !commonKeys.includes(factKey(fact, setting)));
+      return joinPhrases([...unchangedNote, ...lineFacts.map(({ text }) => text)], ' · ');
     },
     isMarked: ({ isChanged = false }) => isChanged && !haveAllChanged,
   };
 }
 
 /** The facts that every entry has. A single entry keeps its facts on its line. */
-function findCommonFacts(entries: readonly ListEntry[], setting: ListSetting): readonly ListFact[] {
-  const [firstFacts = [], ...otherFacts] = entries.map((entry) => factsOf(entry, setting.at));
+function findCommonFacts(factsByLine: readonly (readonly ListFact[])[], setting: ListSetting): readonly ListFact[] {
+  const [firstFacts = [], ...otherFacts] = factsByLine;
   if (otherFacts.length === 0) return [];
   const otherKeys = otherFacts.map((facts) => facts.map((fact) => factKey(fact, setting)));
   return firstFacts.filter((fact) => otherKeys.every((keys) => keys.includes(factKey(fact, setting))));
@@ -60,12 +65,35 @@ export const sharedValue = <Name extends keyof ListEntry>(
 ): ListEntry[Name] | undefined =>
   entries.every((entry) => entry[name] === entries[0]?.[name]) ? entries[0]?.[name] : undefined;
 
-function factsOf({ dueAt, dueDay, facts = [] }: ListEntry, now: Instant): readonly ListFact[] {
+function factsOf(
+  { dueAt, dueOn, facts: ownFacts = [] }: Partial<ListEntry>,
+  setting: ListSetting,
+): readonly ListFact[] {
+  const facts = ownFacts.map(({ text, forAll = text }) => ({
+    text: withShortDates(text, setting),
+    forAll: withShortDates(forAll, setting),
+  }));
   if (dueAt === undefined) return facts;
-  const due = { at: dueAt, day: dueDay };
-  if (dueAt < now) return [...facts, { text: phrase`Was due ${due}`, forAll: phrase`They were due ${due}` }];
+  const due = deadlinePhrase({ dueAt, dueOn }, setting.timeZone);
+  if (dueAt < setting.at) return [...facts, { text: phrase`Was due ${due}`, forAll: phrase`They were due ${due}` }];
   return [...facts, { text: phrase`Due ${due}`, forAll: phrase`They’re due ${due}` }];
 }
+
+/**
+ * Requests that went out together are due some minutes apart. If that is on one distant day, a range stands above the
+ * lines, and no line has a deadline of its own.
+ */
+function dueRangeSentence(entries: readonly ListEntry[], setting: ListSetting): Phrase | undefined {
+  const times = entries.flatMap(({ dueAt, dueOn }) => (dueAt === undefined || dueOn !== undefined ? [] : dueAt));
+  if (times.length < entries.length || new Set(times.map(minuteOf)).size < 2) return undefined;
+  const [first, last] = [Math.min(...times), Math.max(...times)];
+  const isOneDay = calendarDay(first, setting.timeZone) === calendarDay(last, setting.timeZone);
+  if (!isOneDay || isNear(first, setting) || isNear(last, setting)) return undefined;
+  const due = (dueAt: Instant): Phrase => deadlinePhrase({ dueAt }, setting.timeZone);
+  return phrase`${last < setting.at ? 'They were' : 'They’re'} due between ${due(first)} and ${due(last)}`;
+}
+
+const minuteOf = (at: Instant): number => Math.floor(at / MINUTE_MS);
 
 /**
  * Says how the subjects compare with their last approval, such as "2 changed, and 5 have the same text as approved".
@@ -91,14 +119,13 @@ const factKey = (fact: ListFact, setting: ListSetting): string =>
   formatPhrase(fact.text, {
     text: String,
     person: String,
-    time: (at) => (isNear(at, setting) ? String(Math.floor(at / MINUTE_MS)) : calendarDay(at, setting.timeZone)),
+    time: (at, slackFormat) =>
+      slackFormat === SLACK_DAY && !isNear(at, setting) ? calendarDay(at, setting.timeZone) : String(minuteOf(at)),
   });
 
 const withShortDates = (parts: Phrase, setting: ListSetting): Phrase =>
   parts.map((part): PhrasePart => {
     if (typeof part === 'string' || 'person' in part) return part;
-    if (part.day || isNear(part.at, setting)) return part;
-    return setting.isEmail
-      ? { ...part, day: calendarDay(part.at, setting.timeZone) }
-      : { ...part, slackFormat: '{date_short}' };
+    if (isNear(part.at, setting)) return part;
+    return setting.isEmail ? calendarDay(part.at, setting.timeZone) : { ...part, slackFormat: SLACK_DAY };
   });

@@ -30,7 +30,7 @@ export function renderDigestMail(content: DigestContent): Mail {
   const itemOf = (task: OpenTask) => ({
     text: nameOf(task),
     url: task.subject.url,
-    note: taskText(task, account, format),
+    note: taskText(task, account, format, timeZone),
   });
   const parts = [
     ...groups.map(({ tasks, due }) => linkList(tasks.map(itemOf), DUE_HEADING[due])),

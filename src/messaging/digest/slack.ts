@@ -19,6 +19,7 @@ import { renderOneOff } from '../blocks/render';
 import { spokenTask } from '../blocks/spoken-task';
 import type { OpenTask } from '../core/inbox';
 import type { SlackSender } from '../delivery/sending/senders';
+import type { Format } from '../templates/phrase';
 import { draftSlackMessage } from '../templates/slack';
 import { renderOpening } from './catalog';
 import type { DigestContent, DigestGroup } from './content';
@@ -28,7 +29,7 @@ const HOW_TO_CHANGE = `Change this digest in ${APP_NAME}’s Home tab.`;
 
 /** Renders the digest with links only. It is never updated, so action buttons would outlive their tasks. */
 export function renderDigest(content: DigestContent): OneOffMessage {
-  const { groups, people, pageUrl, at } = content;
+  const { groups, people, pageUrl, at, timeZone } = content;
   const opening = renderOpening(content, draftSlackMessage);
   const blocks: KnownBlock[] = [
     ...groups.flatMap((group) => groupBlocks(group, content)),
@@ -36,7 +37,7 @@ export function renderDigest(content: DigestContent): OneOffMessage {
     actions([{ type: 'button', action_id: 'open', text: label('Open My work'), url: pageUrl, style: 'primary' }]),
     ...context([mrkdwn(`As of ${slackDate(at)}`), plain(HOW_TO_CHANGE, 150)]),
   ];
-  const items = groups.flatMap(({ tasks }) => tasks.map((task) => spokenTask(task, people)));
+  const items = groups.flatMap(({ tasks }) => tasks.map((task) => spokenTask(task, people, timeZone)));
   return renderOneOff({ ...opening, blocks, spoken: [...opening.spoken, ...items, ...moreText(content)] });
 }
 
@@ -46,12 +47,13 @@ const groupBlocks = ({ due, tasks }: DigestGroup, content: DigestContent): Known
     text: mrkdwn(text),
   }));
 
-function lineOf(task: OpenTask, { account, people }: DigestContent): string {
-  const rest = taskText(task, account, {
+function lineOf(task: OpenTask, { account, people, timeZone }: DigestContent): string {
+  const format: Format = {
     text: (text) => escapeMrkdwn(text, 80),
     person: (id) => personIn(people, id),
     time: slackDate,
-  });
+  };
+  const rest = taskText(task, account, format, timeZone);
   return `• ${linkToSubject(task)}${rest && `: ${rest}`}`;
 }
 

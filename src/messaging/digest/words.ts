@@ -1,8 +1,9 @@
 import { APP_COMMAND } from '../../base/app-names';
 import type { AccountId } from '../../base/shared/brand';
+import { taskDueText } from '../blocks/deadline';
 import type { DigestOutcome, DigestPlan } from '../core/digest/digest';
 import { quietEndFor } from '../core/digest/plan';
-import { dueWords, type OpenTask } from '../core/inbox';
+import type { OpenTask } from '../core/inbox';
 import type { Reason } from '../core/model';
 import type { Preferences } from '../core/quiet';
 import type { Format } from '../templates/phrase';
@@ -18,12 +19,12 @@ export const DUE_HEADING: Record<DueCategory, string> = {
 };
 
 /** The rest of a task's line, after its link. Empty if there is nothing to add. */
-export function taskText(task: OpenTask, reader: AccountId, { text, person, time }: Format): string {
-  const { title, requester, dueAt, dueDay, inPlaceOf, instruction } = task;
+export function taskText(task: OpenTask, reader: AccountId, { text, person, time }: Format, timeZone?: string): string {
+  const { title, requester, inPlaceOf, instruction } = task;
   const facts = [
     text(title),
     requester !== undefined && requester !== reader && `requested by ${person(requester)}`,
-    dueAt !== undefined && `${dueWords(task)} ${dueDay ?? time(dueAt)}`,
+    taskDueText(task, timeZone, time),
     inPlaceOf !== undefined && `for ${person(inPlaceOf)}`,
   ];
   return [facts.filter(Boolean).join(', '), instruction?.(person, text)].filter(Boolean).join('. ');

@@ -1,10 +1,12 @@
 import type { ShownFiles } from '../../base/shared/attachments/shown-files';
 import type { PersonId } from '../../base/shared/brand';
+import type { ReaderZones } from '../../base/shared/steps/deadline-words';
 import { oneLine } from '../../clients/mail/text';
 import type { People } from '../../site/people/core/model';
 import { headingOnly } from '../../site/subjects/core/comparison/change-section';
 import type { Subject } from '../../site/subjects/core/model';
 import { hiddenSubject } from '../../site/subjects/core/view';
+import { withDeadlinesWorded } from '../blocks/deadline';
 import type { Notification } from '../core/model';
 import { accessIn } from '../core/stored-access';
 import { type CustomText, customTextIn, type Wording } from '../core/wording';
@@ -85,7 +87,7 @@ export type ReaderContext = {
     Partial<Pick<Notification, 'createdAt' | 'progress'>>;
   readonly people: People;
   readonly wording?: Wording;
-  /** The time zone for emails and comments. Defaults to UTC. */
+  /** The time zone for due dates, and for times that Slack doesn't format. Those default to UTC. */
   readonly timeZone?: string;
   /** Set if an admin lets channels see the comments on decisions. */
   readonly commentsInChannels?: boolean;
@@ -137,13 +139,18 @@ export function compose(
   const language = custom?.language;
   const visibility = visibilityFor(row, surface, commentsInChannels);
   const { maskAddresses } = visibility;
+  const zones = readerZonesOf(reading, surface);
+  const forReader = (parts: Phrase): Phrase => withDeadlinesWorded(maskAddresses(parts), zones);
   const about = visibleAbout(content, visibility, row);
   const emailText = surface === 'email' ? custom?.email : undefined;
   const { label, body } = emailText ?? custom ?? template;
 
   function valuesForReader(values: MessageContent['values'], { isRichText }: { isRichText: boolean }): Values {
     const visible = visibleValues({ ...content, about, values }, visibility, language, row.recipient);
-    return translateValues(visible, reading, language, isRichText);
+    const worded = [...visible].map(
+      ([name, value = []]) => [name, withDeadlinesWorded(value, zones, language)] as const,
+    );
+    return translateValues(new Map(worded), reading, language, isRichText);
   }
 
   const bodyLines = bodyOf(content, body, (values) =>
@@ -163,13 +170,13 @@ export function compose(
     headline: headlineOf(title, name),
     title,
     name,
-    labeled: visibleLabeledFacts([...fields, ...labeled], visibility),
+    labeled: visibleLabeledFacts([...fields, ...labeled], visibility, forReader),
     leadingRemarks,
     changed: visibleChanges(content, visibility),
     body: [
       ...bodyLines,
       ...(content.followedBy ? compose(content.followedBy, reading, surface, { isCompact }).body : []),
-      ...notes.flatMap((note) => quoteTypedLines(maskAddresses(note).map((part) => ({ part })))),
+      ...notes.flatMap((note) => quoteTypedLines(forReader(note).map((part) => ({ part })))),
       ...(visibility.quotes ? quotes : []).map(
         (quote): Line => maskAddresses(quote).map((part) => ({ part, block: 'quote' })),
       ),
@@ -179,13 +186,19 @@ export function compose(
     review: isExcerptBelowRemark ? [...review, excerptLabel(about)] : review,
     fields,
     list,
-    facts: facts.map((fact) => maskAddresses(phrase`${fact}`)).filter((fact) => fact.length > 0),
+    facts: facts.map((fact) => forReader(phrase`${fact}`)).filter((fact) => fact.length > 0),
     details: details.map(({ text, briefText = text, comment, isWhole }) => {
       const line = label === template.label ? briefText : text;
       if (!comment || !visibility.comment) return maskAddresses(line);
       return maskAddresses(phrase`${line}: “${commentText(comment, isWhole && !isCompact)}”`);
     }),
   };
+}
+
+/** A channel has many readers. Baton knows the zones of those whom its message names. */
+function readerZonesOf({ row, people, timeZone }: ComposeContext, surface: MessageSurface): ReaderZones {
+  const isChannel = surface === 'slack' && row.recipient === undefined;
+  return isChannel ? [...(people?.values() ?? [])].map((person) => person.timeZone) : timeZone;
 }
 
 const commentText = (comment: string, isWhole = false): string =>
@@ -322,12 +335,13 @@ function nameOf({ template, about = '', isKeyOmitted }: MessageContent): string 
 const visibleLabeledFacts = (
   labeled: readonly LabeledFact[],
   { maskAddresses, comment: showsComments }: MessageVisibility,
+  forReader: (parts: Phrase) => Phrase,
 ): readonly LabeledFact[] =>
   labeled
     .filter(({ value }) => value.length > 0)
     .map(({ label, value, comment }) => ({
       label: maskAddresses(label),
-      value: maskAddresses(value),
+      value: forReader(value),
       comment:
         comment && showsComments
           ? { text: commentText(comment.text, comment.isWhole), source: maskAddresses(comment.source) }

@@ -72,8 +72,6 @@ function canShowName({ people, isRichText }: LanguageContext, id: PersonId): boo
 export function partIn(context: LanguageContext, part: PhrasePart): PhrasePart {
   if (typeof part === 'string') return part;
   if ('person' in part) return canShowName(context, toPersonId(part.person)) ? part : UNNAMED;
-  if (part.date)
-    return new Date(part.date).toLocaleDateString(context.language, { dateStyle: 'medium', timeZone: 'UTC' });
   return context.isRichText ? { at: part.at, slackFormat: NUMERIC_SLACK_DATE } : timeIn(context, part.at);
 }
 

@@ -29,7 +29,7 @@ export type Format<T = string> = {
 export function formatPart<T>(part: PhrasePart, format: Format<T>): T {
   if (typeof part === 'string') return format.text(part);
   if ('person' in part) return format.person(toPersonId(part.person));
-  return part.day === undefined ? format.time(part.at, part.slackFormat) : format.text(part.day);
+  return format.time(part.at, part.slackFormat);
 }
 
 export const formatParts = (parts: Phrase, format: Format): readonly string[] =>

@@ -1,7 +1,7 @@
 import type { KnownBlock, RichTextBlock, RichTextSection, TextObject } from '@slack/types';
 import { toPersonId } from '../../base/shared/brand';
 import { inChunks } from '../../base/shared/parallel';
-import { formatUtc } from '../../base/time/instant';
+import { dayAndTime, formatUtc } from '../../base/time/instant';
 import { oneLine } from '../../clients/mail/text';
 import type { Message } from '../../clients/slack/client';
 import type { People } from '../../site/people/core/model';
@@ -62,7 +62,9 @@ export function draftSlackMessage(
   const isListFirst = content.briefValues !== undefined && composed.body.length === 0;
   const body = isListFirst ? [...items, ...text] : [...text, ...items];
   const listBlocks: KnownBlock[] = isListBelowFields ? [{ type: 'rich_text', elements: list }] : [];
-  const headline = oneLine(formatPhrase(composed.headline, plainFormat(people, formatUtc)));
+  // Slack formats no times in a header.
+  const headerFormat = plainFormat(people, (at) => dayAndTime(at, reading.timeZone));
+  const headline = oneLine(formatPhrase(composed.headline, headerFormat));
   return {
     title: clip(headline || (body.length === 0 ? content.template.name : ''), LIMITS.headerText),
     body,

@@ -56,7 +56,7 @@ it.each([
   await site.askInList(() => 'Long');
   const firstLines = () => list().lines.map(({ text }) => text.split('\n')[0]);
   expect(firstLines()).toEqual(Array(40).fill(expect.stringMatching(/^<https:\S+\|[^<>]*Order \d+[^<>]+>$/)));
-  expect(wordsOf(list())).toContain('Long. They’re due <!date');
+  expect(wordsOf(list())).toContain('Long. They’re due between <!date');
   expect(wordsOf(list())).toContain(SHORTENED);
 
   for (const title of titles) {

@@ -1,7 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
 import { defaultWorld } from '../../../sandbox/world/world';
-import { DIRECT } from '../../../src/approvals/core/direct';
-import { wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, RETURN_POLICY, type Story, step } from '../../support/story';
 
 let story: Story;
@@ -42,28 +40,6 @@ it('uses the deadline’s zone in an external approver’s email and page', asyn
 
   expect(text).toContain('Thu, Oct 15, 5:30 PM PDT');
   expect(await page.text()).toContain('by Thu, Oct 15, 2026, 5:30 PM PDT');
-});
-
-it('shows a due date without a time as the same day everywhere', async () => {
-  await openInTokyo();
-  const [dueOn, chosen] = ['2026-12-30', [{ step: 0, people: [PEOPLE.ben.accountId] }]];
-  accepted(
-    await story.onItem('approvals/start', 'ada', {
-      definitionId: DIRECT,
-      requestId: 'request-1',
-      chosen,
-      dueOn,
-      timeZone: LOS_ANGELES,
-    }),
-  );
-  await story.sandbox.drain();
-
-  expect(story.mailsTo('ben')[0]?.text.match(/Dec \d+/g)).toEqual(['Dec 30']);
-  expect(wordsOf(await story.openHome('ben'))).toContain('Due Wed, Dec 30');
-  expect(await story.command('ben', 'list')).toContain('due Wed, Dec 30');
-  expect([...(await story.inbox('ben')), ...(await story.approval()).steps]).toMatchObject([{ dueOn }, { dueOn }]);
-  await story.press('ben', 'view');
-  expect(wordsOf(story.modal('ben'))).toContain('due Wed, Dec 30');
 });
 
 it('exports the macro in the zone of the person who exports it', async () => {

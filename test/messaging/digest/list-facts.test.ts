@@ -11,6 +11,7 @@ const NOW = Date.UTC(2026, 9, 12, 9);
 const LATER = NOW + 5 * DAY_MS;
 const SAME = { sameParts: 'text' };
 const CHANGED = { isChanged: true };
+const validUntil = (at: number) => ({ facts: [{ text: ['Valid until ', { at }] }] });
 
 /** The text above the lines, and then each line. */
 function read(lines: readonly Partial<ListEntry>[], timeZone?: string): string[] {
@@ -24,14 +25,28 @@ function read(lines: readonly Partial<ListEntry>[], timeZone?: string): string[]
 }
 
 it.each<[string, Partial<ListEntry>[], string[]]>([
-  ['share a distant day', [{ dueAt: LATER }, { dueAt: LATER + HOUR_MS }], ['They’re due Oct 17, 2026.', '', '']],
-  ['have different days', [{ dueAt: LATER }, { dueAt: LATER + DAY_MS }], ['', 'Due Oct 17, 2026', 'Due Oct 18, 2026']],
+  [
+    'share a distant deadline',
+    [{ dueAt: LATER }, { dueAt: LATER + 1_000 }],
+    ['They’re due Oct 17, 2026, 9:00 AM UTC.', '', ''],
+  ],
+  [
+    'are due at different times of a distant day',
+    [{ dueAt: LATER }, { dueAt: LATER + HOUR_MS }],
+    ['They’re due between Oct 17, 2026, 9:00 AM UTC and Oct 17, 2026, 10:00 AM UTC.', '', ''],
+  ],
+  [
+    'are due on different days',
+    [{ dueAt: LATER }, { dueAt: LATER + DAY_MS }],
+    ['', 'Due Oct 17, 2026, 9:00 AM UTC', 'Due Oct 18, 2026, 9:00 AM UTC'],
+  ],
+  ['share a distant day', [validUntil(LATER), validUntil(LATER + HOUR_MS)], ['Valid until Oct 17, 2026.', '', '']],
   [
     'are due soon',
     [{ dueAt: NOW }, { dueAt: NOW + HOUR_MS }],
     ['', 'Due Oct 12, 2026, 9:00 AM UTC', 'Due Oct 12, 2026, 10:00 AM UTC'],
   ],
-  ['don’t all have a date', [{ dueAt: LATER }, {}], ['', 'Due Oct 17, 2026', '']],
+  ['don’t all have a date', [{ dueAt: LATER }, {}], ['', 'Due Oct 17, 2026, 9:00 AM UTC', '']],
   ['have different definitions', [{ purpose: 'Review' }, { purpose: 'Audit' }], ['', '', '']],
   ['were all compared', [CHANGED, SAME], ['1 changed, and 1 has the same text as approved.', 'Changed', '']],
   ['weren’t all compared', [CHANGED, SAME, {}], ['', 'Changed', 'Same text', '']],
@@ -42,6 +57,6 @@ it.each<[string, Partial<ListEntry>[], string[]]>([
 });
 
 it('compares days in the reader’s time zone', () => {
-  const lines = [{ dueAt: LATER }, { dueAt: LATER + 7 * HOUR_MS }];
-  expect(read(lines, 'Asia/Tokyo')).toEqual(['', 'Due Oct 17, 2026', 'Due Oct 18, 2026']);
+  const lines = [validUntil(LATER), validUntil(LATER + 7 * HOUR_MS)];
+  expect(read(lines, 'Asia/Tokyo')).toEqual(['', 'Valid until Oct 17, 2026', 'Valid until Oct 18, 2026']);
 });

@@ -14,6 +14,7 @@ import { currentApprovers, isEscalatedTo } from '../../core/steps/steps';
 import { type ApprovalCard, cardOf } from '../card';
 import { lateFileNotes, rejectionRemarks, restartNotes } from '../remarks';
 import { answerNotes } from '../words/answer-notes';
+import { duePhrase } from '../words/due';
 import { closedRequest, closureNotes, isFromReadersLatestRound, noDecisionMessage } from './closed-request';
 import { excerptOf } from './excerpt';
 import {
@@ -237,6 +238,6 @@ function firstOpeningMessage(source: MessageSource, { vote }: Step, reader: Pers
 
 /** A note rather than a template, so that it also appears below a site's own text. */
 export function overdueNotes(source: MessageSource): readonly Phrase[] {
-  const at = overdueIn(source);
-  return at === undefined ? [] : [phrase`Overdue since ${{ at }}.`];
+  const due = duePhrase(source.approval, overdueIn(source));
+  return due === undefined ? [] : [phrase`Overdue since ${due}.`];
 }

@@ -32,7 +32,7 @@ import type { ViewForSlack } from '../slack/view';
 import { answerNotes } from '../words/answer-notes';
 import { changeFor, SINCE_ASKED } from '../words/changed';
 import { comparedParts } from '../words/compared';
-import { dueDayOf } from '../words/due';
+import { dueDateOf } from '../words/due';
 import { howToReplace, passedOnReason } from '../words/passed-on';
 import { NOT_RENEWED, notRenewedText, renewedApprovalOf } from '../words/renewal';
 import { namedEditorsOf } from '../words/sections';
@@ -111,7 +111,7 @@ function samePartsFor(approval: Approval, reader: AccountId): string | undefined
 const toFacts = (...texts: readonly Phrase[]): readonly ListFact[] =>
   texts.filter((text) => text.length > 0).map((text) => ({ text }));
 
-type NoticeLine = Pick<ListEntry, 'topic' | 'isVote' | 'purpose' | 'facts' | 'dueAt' | 'dueDay'> & {
+type NoticeLine = Pick<ListEntry, 'topic' | 'isVote' | 'purpose' | 'facts' | 'dueAt' | 'dueOn'> & {
   readonly unnamed?: Subject;
 };
 
@@ -214,9 +214,9 @@ const unnamedSubjectOf = ({ subject, definition }: Approval): Subject => ({
   title: `${definition.name}: ${subject.kind === 'page' ? 'page' : 'work item'} ${subject.id}`,
 });
 
-const dueIn = (approval: Approval, { clock }: OpenStep): Pick<ListEntry, 'dueAt' | 'dueDay'> => ({
+const dueIn = (approval: Approval, { clock }: OpenStep): Pick<ListEntry, 'dueAt' | 'dueOn'> => ({
   dueAt: clock?.dueAt,
-  dueDay: dueDayOf(approval, clock?.dueAt),
+  dueOn: dueDateOf(approval, clock?.dueAt),
 });
 
 /** Who asks the reader: the requester, or the person who added them to the step. Readers are never their own sender. */

@@ -141,7 +141,10 @@ async function buildContent(
     isTitlesOnly: reading === undefined,
     reading: reading ?? readingWithoutText(card),
     card,
-    request: seat && message?.listedIn !== undefined ? await composeRequest(deps, approval, seat, message) : undefined,
+    request:
+      seat && message?.listedIn !== undefined
+        ? await composeRequest(deps, approval, seat, { listed: message, timeZone })
+        : undefined,
     token: message?.key ?? partToken(approval.id, step),
     seen: seenInRequest(approval),
     timeZone,
@@ -168,15 +171,14 @@ async function composeRequest(
   deps: Deps,
   approval: ViewForSlack<Approval>,
   { step }: Seat,
-  listed: Notification,
+  { listed, timeZone }: { listed: Notification; timeZone: string | undefined },
 ): Promise<ComposedMessage | undefined> {
   const row = { ...asLatestRequest(approval, listed), hidden: undefined };
   if (row.recipient === undefined) return undefined;
   const { wording } = await createTemplateStore(deps).load();
   const message = requestMessage({ approval, row }, step, row.recipient);
-  return compose(customTextFor(message, wording) ? message : withQuestionAsFacts(message), { row, wording }, 'slack', {
-    isCompact: true,
-  });
+  const content = customTextFor(message, wording) ? message : withQuestionAsFacts(message);
+  return compose(content, { row, wording, timeZone }, 'slack', { isCompact: true });
 }
 
 const MOVES: Readonly<Record<string, (from: Bookmark) => DialogPosition>> = {

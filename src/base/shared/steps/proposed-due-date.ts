@@ -20,5 +20,5 @@ export const isWithinProposedTime = (startedAt: Instant, due: { at: Instant; tim
   localDateOf(due.at, due.timeZone) <= proposedDueDate(startedAt, due.timeZone);
 
 /** The Swedish locale formats dates like ISO 8601. */
-const localDateOf = (at: Instant, timeZone: string): string =>
+export const localDateOf = (at: Instant, timeZone: string): string =>
   new Intl.DateTimeFormat('sv-SE', { timeZone }).format(at);

@@ -6,6 +6,7 @@ import type { DelegationRule } from '../../../site/people/core/delegation';
 import type { People } from '../../../site/people/core/model';
 import { BACK, CHANGE, DELEGATE, DIGEST, END_DELEGATION, REFRESH, SETTINGS } from '../../blocks/actions';
 import { delayText, progressBlock } from '../../blocks/click-progress';
+import { deadlineText } from '../../blocks/deadline';
 import {
   actions,
   context,
@@ -17,7 +18,6 @@ import {
   plain,
   section,
   sentenceIn,
-  slackDate,
 } from '../../blocks/elements';
 import { clip, escapeMrkdwn, LIMITS } from '../../blocks/limits';
 import { withMrkdwnLinks } from '../../blocks/links';
@@ -153,9 +153,9 @@ const nameOf = ({ subject, title }: OpenItem): string => nameOfSubject(subject) 
 
 const plainFact = (fact: string | undefined, maxChars: number) => (fact ? [plain(fact, maxChars)] : []);
 
-function dueFacts({ dueAt, dueDay, isOverdue }: OpenTask): MrkdwnElement[] {
+function dueFacts({ dueAt, dueOn, isOverdue }: OpenTask, timeZone: string | undefined): MrkdwnElement[] {
   if (dueAt === undefined) return [];
-  return [mrkdwn(`${isOverdue ? '*Overdue* since' : 'Due'} ${dueDay ?? slackDate(dueAt)}`)];
+  return [mrkdwn(`${isOverdue ? '*Overdue* since' : 'Due'} ${deadlineText({ dueAt, dueOn }, timeZone)}`)];
 }
 
 function requesterFacts({ requester }: OpenTask, { account, people }: LinkedContent): MrkdwnElement[] {
@@ -176,7 +176,7 @@ function taskBlocks(task: OpenTask, content: LinkedContent): KnownBlock[] {
       ...plainFact(progress, 300),
       ...(inPlaceOf === undefined ? [] : [mrkdwn(`*Delegated to you* by ${personIn(people, inPlaceOf)}`)]),
       ...(task.facts === undefined ? [] : [mrkdwn(sentenceIn(people, task.facts))]),
-      ...dueFacts(task),
+      ...dueFacts(task, timeZone),
     ]),
     task.click === undefined
       ? { ...actions(buttons(behavior, timeZone)), block_id: task.blockId }

@@ -4,7 +4,7 @@ import { type PeopleNames, usePeople } from '../people/people';
 import { PersonLine } from '../people/person-line';
 import { approvalTexts, stepTexts } from '../texts/approval';
 import { dryRunTexts as texts } from '../texts/dry-run';
-import { formatInstant } from '../ui/dates';
+import { formatDeadline, formatInstant } from '../ui/dates';
 import { type Fact, Facts } from '../ui/facts';
 import { Message } from '../ui/status';
 import styles from './approval.module.css';
@@ -84,5 +84,5 @@ const PlannedStep = ({ step, people }: { step: Step; people: PeopleNames }): Rea
 const deadlinesOf = ({ dueAt, reminders, escalations }: Step, { nameOf }: PeopleNames): readonly Fact[] => [
   ...reminders.map((at) => texts.reminder(formatInstant(at))),
   ...escalations.map(({ at, to }) => texts.escalation(nameOf(to), formatInstant(at))),
-  dueAt !== undefined && approvalTexts.due(formatInstant(dueAt)),
+  dueAt !== undefined && approvalTexts.due(formatDeadline({ dueAt })),
 ];

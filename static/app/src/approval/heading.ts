@@ -1,11 +1,10 @@
 import type { ApprovalView, DecisionView, StepView } from '../../../../src/app/contract';
 import { approvalTexts, stepTexts } from '../texts/approval';
 import { headingTexts as texts } from '../texts/heading';
-import { formatDate, formatInstant, formatIsoDate, formatTime, isToday } from '../ui/dates';
+import { formatDate, formatDeadline, formatInstant, formatTime, isToday, momentText } from '../ui/dates';
 import type { Fact } from '../ui/facts';
 import type { Badge } from '../ui/tone';
 import { textOf } from './history-text';
-import { momentText } from './steps';
 
 type SignedDecision = DecisionView & { by: string };
 
@@ -124,8 +123,7 @@ const isAnyoneEnough = (open: readonly StepView[]): boolean =>
 
 function withDueDate(heading: Heading, { dueAt, dueOn }: Partial<StepView> = {}): Heading {
   if (dueAt === undefined) return heading;
-  const moment = isToday(dueAt) ? texts.at(formatTime(dueAt)) : formatDate(dueAt);
-  const when = dueOn === undefined ? moment : formatIsoDate(dueOn);
+  const when = formatDeadline({ dueAt, dueOn });
   if (dueAt < Date.now())
     return { ...heading, tone: 'warning', label: texts.wasDue(heading.label, when), hasDueDate: true };
   return { ...heading, label: texts.due(heading.label, when), hasDueDate: true };

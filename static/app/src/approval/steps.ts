@@ -1,6 +1,6 @@
 import type { ApproverView, DecisionView, StepView } from '../../../../src/app/contract';
 import { approvalTexts, stepTexts as texts } from '../texts/approval';
-import { formatDate, formatDay, formatInstant, formatIsoDate, formatTime, isToday } from '../ui/dates';
+import { formatDate, formatDay, formatDeadline, formatInstant, formatTime, isToday } from '../ui/dates';
 import type { Badge, Tone } from '../ui/tone';
 
 export const isFinished = (state: StepView['state']): boolean =>
@@ -13,15 +13,8 @@ export function progressOf({ state, isRetired, approved, needed, vote }: StepVie
   return (vote === undefined ? texts.approved : texts.voted)(approved, needed);
 }
 
-/** "today, 10:04 AM" or "Oct 12, 10:04 AM" */
-export const momentText = (at: number): string =>
-  isToday(at) ? approvalTexts.today(formatTime(at)) : formatInstant(at);
-
-export function dueText(dueAt: number, dueOn?: string): string {
-  return (dueAt < Date.now() ? approvalTexts.wasDue : approvalTexts.due)(
-    dueOn ? formatIsoDate(dueOn) : momentText(dueAt),
-  );
-}
+export const dueText = (dueAt: number, dueOn?: string): string =>
+  (dueAt < Date.now() ? approvalTexts.wasDue : approvalTexts.due)(formatDeadline({ dueAt, dueOn }));
 
 const DECISION_TONES: Record<DecisionView['kind'], Tone> = {
   approve: 'good',

@@ -7,9 +7,8 @@ import type {
   StepView,
 } from '../../../../src/app/contract';
 import { approvalTexts as texts } from '../texts/approval';
-import { formatInstant } from '../ui/dates';
+import { formatInstant, momentText } from '../ui/dates';
 import { textOf } from './history-text';
-import { momentText } from './steps';
 
 export type ShownDecisionKind = DecisionView['kind'];
 

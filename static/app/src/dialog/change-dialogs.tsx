@@ -6,7 +6,7 @@ import { approvalTexts } from '../texts/approval';
 import { dialogTexts as texts } from '../texts/dialog';
 import { requestTexts } from '../texts/request';
 import { DateField } from '../ui/date-field';
-import { formatInstant } from '../ui/dates';
+import { formatDeadline } from '../ui/dates';
 import { toDay } from '../ui/days';
 import { Outcome } from '../ui/feedback';
 import { SelectField } from '../ui/field';
@@ -135,7 +135,7 @@ function ExtendDueDate({ approval, close }: DialogProps<'move-due-date'>): React
       send={send}
       close={close}
     >
-      <p>{due.map(({ name, dueAt }) => texts.extendDueDate.current(name, formatInstant(dueAt))).join(' ')}</p>
+      <p>{due.map(({ name, dueAt }) => texts.extendDueDate.current(name, formatDeadline({ dueAt }))).join(' ')}</p>
       <DateField
         label={texts.extendDueDate.date}
         hint={texts.extendDueDate.hint}

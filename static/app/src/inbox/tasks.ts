@@ -99,7 +99,7 @@ export type TaskGroup = keyof typeof texts.groups;
 export function groupOf({ dueAt }: Pick<MyWorkTask, 'dueAt'>, now: number): TaskGroup {
   if (dueAt === undefined) return 'undated';
   if (dueAt < now) return 'overdue';
-  return dueAt <= new Date(now).setHours(24, 0, 0, 0) ? 'today' : 'later';
+  return dueAt < new Date(now).setHours(24, 0, 0, 0) ? 'today' : 'later';
 }
 
 /** The result of the viewer's action on a task, with the updated approval. `badge` is undefined after an undo. */

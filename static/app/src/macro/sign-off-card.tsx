@@ -3,7 +3,7 @@ import type { SignOff, SignOffRow, SignOffText } from '../../../../src/app/contr
 import type { PeopleNames } from '../people/people';
 import { PersonLine } from '../people/person-line';
 import { macroTexts as texts } from '../texts/macro';
-import { DATE, formatDate, formatIsoDate, TIME } from '../ui/dates';
+import { DATE, formatDate, formatDeadline, TIME } from '../ui/dates';
 import { dateFormat } from '../ui/locale';
 import { PageLinks } from '../ui/page-links';
 import { PlainButton } from '../ui/plain-button';
@@ -127,6 +127,6 @@ const stepOf = ({ step }: SignOffRow, rows: RowsProps['rows']): readonly string[
 function progressOf({ person, decision, at, dueAt, dueOn }: SignOffRow): string {
   if (at !== undefined) return person === undefined ? decision : texts.decided(decision, formatDate(at));
   if (dueAt === undefined) return decision;
-  const due = (dueAt < Date.now() ? texts.wasDue : texts.due)(dueOn ? formatIsoDate(dueOn) : formatDate(dueAt));
+  const due = (dueAt < Date.now() ? texts.wasDue : texts.due)(formatDeadline({ dueAt, dueOn }));
   return person === undefined ? `${decision} · ${due}` : due;
 }

@@ -5,7 +5,7 @@ import { passedLabel } from '../lists/passed-label';
 import type { PeopleNames } from '../people/people';
 import { headingTexts } from '../texts/heading';
 import { spaceTexts as texts } from '../texts/space';
-import { formatDate, formatIsoDate } from '../ui/dates';
+import { formatDate, formatDeadline } from '../ui/dates';
 import type { Badge, Tone } from '../ui/tone';
 
 type Names = Pick<PeopleNames, 'nameOf'>;
@@ -109,7 +109,5 @@ function renewalProgressOf(row: SpaceRow, people: Names): string {
 
 function dueText({ open }: SpaceRow, isOverdue: boolean): string | false {
   const { dueAt, dueOn } = open ?? {};
-  return (
-    dueAt !== undefined && (isOverdue ? texts.wasDue : texts.due)(dueOn ? formatIsoDate(dueOn) : formatDate(dueAt))
-  );
+  return dueAt !== undefined && (isOverdue ? texts.wasDue : texts.due)(formatDeadline({ dueAt, dueOn }));
 }

@@ -96,7 +96,6 @@ export const allApprovalsTexts = {
     cancelled: 'Cancelled',
   },
   overdueSince: (date: string) => `Overdue since ${date}`,
-  today: (time: string) => `today, ${time}`,
   due: (date: string) => `Due ${date}`,
   wasDue: (date: string) => `Was due ${date}`,
   noDueDate: 'No due date',

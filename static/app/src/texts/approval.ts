@@ -28,7 +28,6 @@ export const approvalTexts = {
   requestedBy: (name: string) => `Requested by ${name}`,
   startedFor: (name: string) => `Started automatically for ${name}`,
   waitingSince: (when: string) => `Waiting since ${when}`,
-  today: (time: string) => `today, ${time}`,
   due: (when: string) => `Due ${when}`,
   wasDue: (when: string) => `Was due ${when}`,
   closed: (when: string) => `Closed ${when}`,

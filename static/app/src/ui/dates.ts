@@ -1,4 +1,6 @@
 // The date style of all pages: "Oct 12, 10:04 AM" with the viewer's clock, with the year only if it isn't this year.
+import { type ShownDeadline, wordDeadline } from '../../../../src/base/shared/steps/deadline-words';
+import { dateTexts } from '../texts/dates';
 import { dateFormat } from './locale';
 
 export const DATE = { month: 'short', day: 'numeric' } as const;
@@ -43,6 +45,16 @@ export function formatIsoMoment(moment: string): string | undefined {
 
 export const isToday = (at: number, now = Date.now()): boolean =>
   new Date(at).toDateString() === new Date(now).toDateString();
+
+/** "today, 10:04 AM" or "Oct 12, 10:04 AM" */
+export const momentText = (at: number): string => (isToday(at) ? dateTexts.today(formatTime(at)) : formatInstant(at));
+
+export const formatDeadline = (deadline: ShownDeadline): string =>
+  wordDeadline(deadline, Intl.DateTimeFormat().resolvedOptions().timeZone, {
+    day: formatIsoDate,
+    moment: momentText,
+    ownMoment: (at) => dateTexts.yourTime(momentText(at)),
+  }).join('');
 
 export const isMidnight = (at: number): boolean => new Date(at).setHours(0, 0, 0, 0) === at;
 

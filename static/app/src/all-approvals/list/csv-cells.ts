@@ -17,7 +17,7 @@ export function cellsOf(row: ApprovalRow, people: Pick<PeopleNames, 'nameOf'>, s
     people.nameOf(row.requester),
     // With `finalAt`, the label would have a local time.
     stateOf({ ...row, finalAt: undefined }).label,
-    detailsOf(row, people),
+    detailsOf(row, people, ({ dueAt }) => `${csvTime(dueAt)} UTC`),
     open?.steps.map(({ name }) => name).join(', ') ?? '',
     named(open?.waitingFor),
     csvTime(row.startedAt),

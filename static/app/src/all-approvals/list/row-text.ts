@@ -6,7 +6,7 @@ import { passedLabel } from '../../lists/passed-label';
 import type { PeopleNames } from '../../people/people';
 import { allApprovalsTexts as texts } from '../../texts/all-approvals';
 import { approvalTexts } from '../../texts/approval';
-import { formatDate, formatIsoDate, formatTime, isToday } from '../../ui/dates';
+import { formatDate, formatDeadline } from '../../ui/dates';
 import type { Badge, Tone } from '../../ui/tone';
 import { voteLines } from './evidence-text';
 
@@ -43,11 +43,6 @@ export function taskOf({ task, steps, stepCount }: OpenProgress): string {
   return stepCount > 1 ? joined(...steps.map(({ index, name }) => texts.stepName(index, name))) : '';
 }
 
-function dayOf(at: number, now: number, date?: string): string {
-  if (date) return formatIsoDate(date);
-  return isToday(at, now) ? texts.today(formatTime(at)) : formatDate(at);
-}
-
 /** Shows a warning instead of plain "approved" if the approval still counts but no one approved the current content. */
 export const stateOf = ({ state, open, change, finalAt, isPassedByVote, isByRule }: ApprovalRow): Badge =>
   state === 'approved' && change !== undefined
@@ -63,23 +58,32 @@ export function badgeOf(row: ApprovalRow, now: number): Badge {
   const { holdUp, dueAt, dueOn, overdueSince } = open ?? {};
   const tone = TONES[state];
   if (holdUp === 'overdue' && overdueSince !== undefined)
-    return { tone, label: texts.overdueSince(dayOf(overdueSince, now, dueOn)) };
+    return { tone, label: texts.overdueSince(formatDeadline({ dueAt: overdueSince, dueOn })) };
   if (holdUp !== 'waiting') return stateOf(row);
   if (dueAt === undefined) return { tone, label: texts.noDueDate };
   // The sweep takes a few minutes to act on a deadline.
   return dueAt < now
-    ? { tone: 'warning', label: texts.wasDue(dayOf(dueAt, now, dueOn)) }
-    : { tone, label: texts.due(dayOf(dueAt, now, dueOn)) };
+    ? { tone: 'warning', label: texts.wasDue(formatDeadline({ dueAt, dueOn })) }
+    : { tone, label: texts.due(formatDeadline({ dueAt, dueOn })) };
 }
 
-/** The line below the state. */
-export const detailsOf = (row: ApprovalRow, people: Pick<PeopleNames, 'nameOf'>): string =>
-  joined(alsoOverdueOf(row), causeOf(row, people), ...voteLines(row, people), row.closed?.isArchived && texts.archived);
+/** The line below the state. A file passes its own `deadlineText`. */
+export const detailsOf = (
+  row: ApprovalRow,
+  people: Pick<PeopleNames, 'nameOf'>,
+  deadlineText = formatDeadline,
+): string =>
+  joined(
+    alsoOverdueOf(row, deadlineText),
+    causeOf(row, people),
+    ...voteLines(row, people),
+    row.closed?.isArchived && texts.archived,
+  );
 
-const alsoOverdueOf = ({ open }: ApprovalRow): string | undefined =>
+const alsoOverdueOf = ({ open }: ApprovalRow, deadlineText: typeof formatDeadline): string | undefined =>
   open?.holdUp === 'overdue' || open?.overdueSince === undefined
     ? undefined
-    : texts.overdueSince(open.dueOn ? formatIsoDate(open.dueOn) : formatDate(open.overdueSince));
+    : texts.overdueSince(deadlineText({ dueAt: open.overdueSince, dueOn: open.dueOn }));
 
 function causeOf(
   { state, open, change, closed }: ApprovalRow,

@@ -3,7 +3,7 @@ import { WHOLE_DAY_MINUTES } from '../../../../../src/base/shared/steps/working-
 import { awayText } from '../../approval/steps';
 import { formatMinutes } from '../../form/calendar-hours';
 import { requestTexts as texts } from '../../texts/request';
-import { formatInstant } from '../../ui/dates';
+import { formatDeadline } from '../../ui/dates';
 
 export type PlannedStep = DryRunView['steps'][number];
 type NameOf = (id: string) => string;
@@ -33,7 +33,7 @@ export function deadlineText({ terms, group, dueAt }: PlannedStep): string | und
   const deadline = terms?.deadline;
   if (deadline?.inWorkingDays)
     return texts.dueIn(formatMinutes(deadline.dueInMinutes, WHOLE_DAY_MINUTES, 'workingDays'));
-  return group === 1 && dueAt !== undefined ? texts.dueAt(formatInstant(dueAt)) : undefined;
+  return group === 1 && dueAt !== undefined ? texts.dueAt(formatDeadline({ dueAt })) : undefined;
 }
 
 /**

@@ -3,7 +3,7 @@ import { type ReactElement, type ReactNode, useState } from 'react';
 import type { AccountView, ApprovalPlaceView } from '../../../../../src/app/contract';
 import { firstNameOf, isInactive } from '../../people/account';
 import { personTexts } from '../../texts/person';
-import { formatInstant, formatIsoDate } from '../../ui/dates';
+import { formatDeadline } from '../../ui/dates';
 import { Status } from '../../ui/status';
 import { useNow } from '../../ui/time';
 import { labelOf, PlaceList, PlaceRow, SubjectLink } from './place-list';
@@ -66,8 +66,6 @@ function Effect({ person, place }: { person: AccountView; place: ApprovalPlaceVi
 
 function DueTime({ dueAt, dueOn }: { dueAt: number; dueOn?: string }): ReactNode {
   const now = useNow();
-  const due = formatDue(dueAt, dueOn);
+  const due = formatDeadline({ dueAt, dueOn });
   return dueAt > now ? texts.due(due) : <Status tone="warning" label={texts.overdue(due)} />;
 }
-
-const formatDue = (at: number, date?: string): string => (date ? formatIsoDate(date) : formatInstant(at));
