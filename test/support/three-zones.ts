@@ -37,7 +37,9 @@ export async function openThreeZones() {
   const { clock } = sandbox;
   onTestFinished(() => sandbox.close());
   const nextDueAt = () =>
-    Math.min(...['approval', 'notification'].flatMap((name) => story.stored(name).map(({ value }) => Number(value.dueAt))));
+    Math.min(
+      ...['approval', 'notification'].flatMap((name) => story.stored(name).map(({ value }) => Number(value.dueAt))),
+    );
 
   return {
     ...story,

@@ -47,7 +47,8 @@ it('resolves the notice of a renewal that couldn’t start once a new approval i
   await story.start('Audit');
   await story.decide('ben', 'approve');
   accepted(await story.admin('definitions/archive', { id, archived: true }));
-  await story.hours(24);
+  // The notice waits for 9 AM.
+  await story.hours(26);
   expect(labelsIn(story)).toEqual(['Approved', 'Renewal']);
 
   accepted(await story.admin('definitions/archive', { id, archived: false }));

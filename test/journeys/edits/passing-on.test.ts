@@ -52,7 +52,11 @@ const DEEDS: Record<string, (site: Site) => unknown> = {
   renew: (site) => site.renew(),
   ask: askQuestion,
   'go away': goAway,
-  wait: (site) => site.days(2),
+  wait(site) {
+    // Into working hours, for which a scheduled notice waits.
+    site.sandbox.clock.advance(3 * HOUR_MS);
+    return site.days(2);
+  },
   'ignore reminders'(site) {
     site.sandbox.clock.advance(3 * HOUR_MS);
     return site.days(9);

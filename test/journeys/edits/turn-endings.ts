@@ -21,6 +21,8 @@ const days =
   (count: number): Deed =>
   (policy) =>
     policy.days(count);
+/** From 8:00 to 11:00, so that whole days later a scheduled notice is in working hours. */
+const untilLateMorning: Deed = (policy) => policy.sandbox.clock.advance(DAY_MS / 8);
 const archiveDefinition =
   (archived: boolean): Deed =>
   ({ asAdmin, definitionId: id }) =>
@@ -144,7 +146,7 @@ export const TURNS: Turn[] = [
     who: 'rita',
     label: 'Approval overdue',
     options: { step: { deadline: { dueInMinutes: 60, onExpiry: 'wait' } } },
-    begin: [(policy) => policy.sandbox.clock.advance(DAY_MS / 8), days(9)],
+    begin: [untilLateMorning, days(9)],
     endings: [
       ...WHILE_OPEN,
       DECIDED,
@@ -238,7 +240,7 @@ export const TURNS: Turn[] = [
     who: 'rita',
     label: 'No longer valid',
     options: { terms: { validity: { days: 1 } } },
-    begin: [approve, days(2)],
+    begin: [untilLateMorning, approve, days(2)],
     endings: [presses('rita'), REQUESTED, DELETED],
   },
   {
@@ -246,7 +248,7 @@ export const TURNS: Turn[] = [
     who: 'rita',
     label: 'Renewal needed',
     options: { terms: { validity: { days: 9, renewDaysBefore: 8 } } },
-    begin: [approve, archiveDefinition(true), days(2), archiveDefinition(false)],
+    begin: [untilLateMorning, approve, archiveDefinition(true), days(2), archiveDefinition(false)],
     endings: [DELETED, ['a new request is approved', (policy) => policy.start().then(() => approve(policy))]],
   },
   // Only the stored rows know of a fault of delivery.

@@ -108,11 +108,16 @@ describe('an approver’s reminders', () => {
 
   it('form one list, even if they began to wait on different days', async () => {
     // In Tokyo, the first two become overdue on Friday at 6 PM, and the others on Monday at 8 AM.
-    const [inBerlin, inSydney] = [[ZONES.cleo, 120], ['Australia/Sydney', 60]] as const;
+    const [inBerlin, inSydney] = [
+      [ZONES.cleo, 120],
+      ['Australia/Sydney', 60],
+    ] as const;
     await story.until('Oct 16 09:00', 'cleo');
     for (const [index, [timeZone, dueInMinutes]] of [inBerlin, inBerlin, inSydney, inSydney].entries()) {
       const deadline = { dueInMinutes, remindBeforeMinutes: [], onExpiry: 'wait' };
-      await story.define(`Budget ${index}`, [step(['ben'], { deadline })], { terms: { calendar: officeHoursIn(timeZone) } });
+      await story.define(`Budget ${index}`, [step(['ben'], { deadline })], {
+        terms: { calendar: officeHoursIn(timeZone) },
+      });
       await story.start(`Budget ${index}`);
     }
     await story.until('Oct 19 12:00', 'ben');
