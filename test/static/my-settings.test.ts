@@ -36,18 +36,18 @@ describe('a delegation', () => {
     expect(lastDayOf(preset, now)).toBe(day);
   });
 
-  it('starts immediately if its first day is today, and includes its last day', () => {
-    const input = { from: now.getTime(), until: midnight(11, 30), definitions: 'all', to: ['ben'] };
+  it('sends its first day only if that was changed, so that it starts immediately', () => {
+    const input = { lastDay: '2026-11-29', timeZone: expect.any(String), definitions: 'all', to: ['ben'] };
 
-    expect(toInput(draft, now)).toEqual({ ...input, requestId: draft.requestId });
-    expect(toInput({ ...draft, firstDay: '2026-11-27' }, now)?.from).toBe(midnight(11, 27));
+    expect(toInput(draft, draft)).toEqual({ ...input, requestId: draft.requestId });
+    expect(toInput({ ...draft, firstDay: '2026-11-27' }, draft)?.firstDay).toBe('2026-11-27');
     expect(startOf('soon')).toBeUndefined();
   });
 
   it('uses the email address of a delegate without an account', () => {
     const to = [{ accountId: 'mailto:ann@example.com', name: 'ann@example.com' }];
 
-    expect(toInput({ ...draft, to }, now)?.to).toEqual(['ann@example.com']);
+    expect(toInput({ ...draft, to }, draft)?.to).toEqual(['ann@example.com']);
   });
 
   it('keeps its exact start time unless its first day changes', () => {
@@ -60,8 +60,8 @@ describe('a delegation', () => {
       lastDay: '2026-11-29',
       definitions: [{ name: 'Release' }, { name: 'A deleted definition' }],
     });
-    expect(toInput(edited, now)).toEqual(saved);
-    expect(toInput({ ...edited, firstDay: '2026-11-26' }, now)?.from).toBe(midnight(11, 26));
+    expect(toInput(edited, edited)).toEqual({ id: 'r', timeZone: expect.any(String) });
+    expect(toInput({ ...edited, firstDay: '2026-11-26' }, edited)?.firstDay).toBe('2026-11-26');
   });
 
   it('reports every missing input before it is sent', () => {
@@ -70,7 +70,7 @@ describe('a delegation', () => {
     const missing = Object.entries(missingInputErrors(incomplete)).flatMap(([input, error]) => (error ? [input] : []));
 
     expect(missing).toEqual(['until', 'to', 'definitions']);
-    expect(toInput(incomplete, now)).toBeUndefined();
+    expect(toInput(incomplete, draft)).toBeUndefined();
   });
 });
 

@@ -1,4 +1,5 @@
 import type { AccountId, Instant, PersonId } from '../../base/shared/brand';
+import type { AbsenceEnd } from '../../site/people/core/absence';
 import type { Delegate } from '../../site/people/core/delegation';
 import type { Archive } from '../../site/subjects/core/archives';
 import type { Fingerprint, InvolvedPeople, Subject, SubjectState } from '../../site/subjects/core/model';
@@ -32,7 +33,7 @@ export type Staffing = {
   /** When the next known delegation or absence starts, or the next absence ends. */
   readonly delegatingFrom?: Instant;
   /** The approvers, delegates and moderator who are away. */
-  readonly away?: readonly { readonly id: PersonId; readonly until: Instant }[];
+  readonly away?: readonly (AbsenceEnd & { readonly id: PersonId })[];
   /** See the step's `withoutAccess`. If undefined, the last result stands. */
   readonly withoutAccess?: readonly PersonId[];
   /** One working day from now. Set only if someone is away. */

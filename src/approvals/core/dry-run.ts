@@ -1,5 +1,6 @@
-import type { AccountId, Instant } from '../../base/shared/brand';
+import type { AccountId } from '../../base/shared/brand';
 import type { Delivery } from '../../messaging/core/delivery';
+import type { AbsenceEnd } from '../../site/people/core/absence';
 import type { Staffing } from './command';
 import type { StartRefusal } from './commands/start';
 import type { ExcludedPerson, Step, StepClock } from './model';
@@ -21,9 +22,9 @@ export type DryRunStep = {
   readonly condition?: string;
   /** Why this row of the step's table applies. */
   readonly row?: string;
-  /** `awayUntil` is set if no one stands in for the person. */
+  /** `absence` is set if no one stands in for the person. */
   readonly people: readonly (Staffing['people'][number] & {
-    readonly awayUntil?: Instant;
+    readonly absence?: AbsenceEnd;
     readonly isInstead?: true;
   })[];
   /** Approvers who can't open the subject. */

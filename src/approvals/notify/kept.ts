@@ -59,7 +59,7 @@ export type KeptOfApproval = {
   editNews: 'at sequence from';
   addressOwners: 'id key';
   requesterCheck: { _: 'at goneSince standIns'; people: 'id obstacle backAt' };
-  away: 'id since until toldAt';
+  away: 'id since until toldAt timeZone';
   due: 'at timeZone';
   restart: 'by';
   chosen: 'step people';
@@ -105,7 +105,7 @@ type KeptOfApprover = {
   _:
     | 'id round addressIgnored barred outside isUnnamed byAdmin objectedIn hasObjected askedAbout space'
     | 'formerReporter isForFormerRow inPlaceOf added onTop isEditor isInstead backFrom';
-  delegates: 'id until enteredBy';
+  delegates: 'id until enteredBy timeZone';
   called: 'by reason';
   successor: 'to by reason at';
   decision: {

@@ -5,6 +5,8 @@ import { isSameName } from '../../base/shared/names';
 import { inParallel } from '../../base/shared/parallel';
 import type { Result } from '../../base/shared/result';
 import { call, requestId } from '../../features/call';
+import { resolveDayZone } from '../../messaging/delivery/reader-zone';
+import { enteredDays, hasDays } from '../../site/people/absence-days';
 import { MAX_DELEGATES } from '../../site/people/core/delegation';
 import { toDelegationViews } from '../../site/people/core/delegation-view';
 import type { DelegationRefusal } from '../../site/people/delegations';
@@ -27,6 +29,7 @@ const saveInput = z.partial(
   z.object({
     id: ruleId,
     requestId,
+    ...enteredDays,
     from: z.number(),
     until: z.number(),
     definitions: z.union(
@@ -72,7 +75,9 @@ export function createDelegationCalls(deps: PanelDeps) {
         const to =
           draft.to &&
           (await inParallel(MAX_DELEGATES, draft.to, async (each) => (await people.resolvePerson(each)).id));
-        return listAfterChange(viewer, await delegations.save(viewer.accountId, { ...draft, to }, viewer.accountId));
+        const { accountId } = viewer;
+        const timeZone = hasDays(draft) ? await resolveDayZone(deps, accountId, draft.timeZone) : undefined;
+        return listAfterChange(viewer, await delegations.save(accountId, { ...draft, to, timeZone }, accountId));
       },
     }),
 

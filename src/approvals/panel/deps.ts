@@ -5,6 +5,7 @@ import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { ReasonTexts } from '../../features/history/view';
 import type { RetryOutcome } from '../../messaging/delivery/describe';
+import type { ReaderZoneDeps } from '../../messaging/delivery/reader-zone';
 import type { NotificationStore } from '../../messaging/delivery/store';
 import type { Connections } from '../../messaging/workspaces/connections';
 import type { ResolvePerson } from '../../site/people/account-search';
@@ -33,6 +34,7 @@ import type { HiddenSubjectDeps } from './hidden-subject';
 
 /** Dependencies shared by the calls for the issue panel, the page byline and "My work". */
 export type PanelDeps = RequestDeps &
+  ReaderZoneDeps &
   EditorPreviewDeps &
   HiddenSubjectDeps & {
     clock: Clock;

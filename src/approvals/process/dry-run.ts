@@ -20,7 +20,7 @@ import { ruleObstacleFor } from '../core/rule/obstacles';
 import { inScope } from '../core/scope';
 import type { RequesterChoices } from '../core/steps/chosen';
 import { quorumResultOf, seatsOnOpening } from '../core/steps/quorum';
-import { awayUntil } from '../core/steps/stand-in';
+import { uncoveredAbsenceOf } from '../core/steps/stand-in';
 import { exclusionReason, groupsOf, toOpenStep } from '../core/steps/steps';
 import type { Confinement } from '../definition/space/confinement';
 import { type RuleResult, rulePreviewText } from '../notify/words/rule';
@@ -116,7 +116,7 @@ export function createDryRun({
     const people = staffing.people.map((person) => ({
       ...person,
       isInstead: staffing.instead?.people.includes(person.id) || undefined,
-      awayUntil: awayUntil({ ...approval, away }, person.id, stepSeats),
+      absence: uncoveredAbsenceOf({ ...approval, away }, person.id, stepSeats),
     }));
     // Outsiders decide without access to the work item, unless sharing it with them has stopped.
     const needAccess = people.filter(({ id }) => approval.sharing?.isStopped || !staffing.outside?.includes(id));

@@ -120,7 +120,9 @@ const origin = {
 /** What lookups found. `steps/merge-approvers.ts` writes these while the step is open. */
 const lookedUp = {
   /** Who may decide for the approver. Former delegates stay listed, with an `until` in the past. */
-  delegates: z.array(z.object({ id: person, until: instant, enteredBy: z.optional(account) })),
+  delegates: z.array(
+    z.object({ id: person, until: instant, enteredBy: z.optional(account), timeZone: z.optional(z.string()) }),
+  ),
   /**
    * Set once a lookup has found a delegation to an email address that no admin has named in this approval. It only
    * prompts a notice, which is sent once, so it never needs clearing.

@@ -64,8 +64,18 @@ export const checkedPeople = {
       standIns: z.optional(z.array(account)),
     }),
   ),
-  /** The people who were away at their last lookup. `toldAt` is when the requester was told. */
-  away: optionalLazy(() => z.array(z.object({ id: person, since: instant, until: instant, toldAt: optionalInstant }))),
+  /** The people who were away at their last lookup. `toldAt` is when the requester was told. `timeZone` is the absence's. */
+  away: optionalLazy(() =>
+    z.array(
+      z.object({
+        id: person,
+        since: instant,
+        until: instant,
+        toldAt: optionalInstant,
+        timeZone: z.optional(z.string()),
+      }),
+    ),
+  ),
 };
 
 /** What the requester entered. Set at the start, and carried over by their restart. `due` and `chosen` can change. */

@@ -292,7 +292,7 @@ export const approvalRecord = z.object({
   version: z.number(),
   data: z.object({
     /** The format. `store/upgrade.ts` converts earlier ones when they are read. */
-    v: z.literal([1, 2, 3, 4]),
+    v: z.literal([1, 2, 3, 4, 5]),
     /** The number of the latest event. */
     sequence: z.number(),
     approval,

@@ -7,6 +7,7 @@ import { personIn, slackDate } from '../../messaging/blocks/elements';
 import { escapeMrkdwn } from '../../messaging/blocks/limits';
 import { withMrkdwnLinks } from '../../messaging/blocks/links';
 import { capitalizeUnnamedIn } from '../../messaging/blocks/unnamed';
+import { formatDayIn } from '../../site/people/absence-days';
 import type { Delegate } from '../../site/people/core/delegation';
 import type { People } from '../../site/people/core/model';
 import { type NotAsked, notAskedIn } from '../core/cover/not-asked';
@@ -255,9 +256,10 @@ function undecidedText({ status }: Step, { added, onTop, isInstead }: Approver):
 function delegatesText({ status }: Step, delegates: readonly Delegate[], { people, at }: Timeline): string {
   const activeDelegates = status === 'open' ? delegates.filter(({ until }) => at < until) : [];
   if (activeDelegates.length === 0) return '';
-  const shown = activeDelegates
-    .slice(0, SHOWN_DELEGATES)
-    .map(({ id, until }) => `${personIn(people, id)} until ${slackDate(until - MINUTE_MS)}`);
+  const shown = activeDelegates.slice(0, SHOWN_DELEGATES).map(({ id, until, timeZone }) => {
+    const end = timeZone === undefined ? slackDate(until - MINUTE_MS) : formatDayIn(until - 1, timeZone);
+    return `${personIn(people, id)} until ${end}`;
+  });
   const more = activeDelegates.length > SHOWN_DELEGATES ? ` and ${activeDelegates.length - SHOWN_DELEGATES} more` : '';
   return `, or as a delegate ${shown.join(', ')}${more}`;
 }

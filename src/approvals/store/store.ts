@@ -41,7 +41,7 @@ export const approvalCodec: Codec<Approval, ApprovalEvent, SlackCommand> = {
       dueAt: Math.max(nextUpkeepAt(state) ?? NEVER, pausedUntil ?? 0),
       owedSince: oldestPendingAt(stored),
       ...listAttributesOf(state),
-      data: { v: 4, sequence, approval: state, owed: outbox, submitted, pausedUntil, commands },
+      data: { v: 5, sequence, approval: state, owed: outbox, submitted, pausedUntil, commands },
     };
   },
 

@@ -3,6 +3,7 @@ import { DEACTIVATED_REASON } from '../../base/shared/replacement-limits';
 import { dateFormatterFor } from '../../base/time/dates';
 import { type ReasonTexts, toNoticeView } from '../../features/history/view';
 import type { Notification } from '../../messaging/core/model';
+import type { AbsenceEnd } from '../../site/people/core/absence';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { hasChangedSinceDecision, isPassedByVote, isTrial } from '../core/approval';
 import { isQuestionDropped, type Question } from '../core/commands/questions';
@@ -15,7 +16,7 @@ import { decisionOffer, delegateOffer } from '../core/offers/offers';
 import { isRequestAgainDue } from '../core/offers/restart-check';
 import { extraApprovers, tally } from '../core/steps/quorum';
 import type { Seat } from '../core/steps/seat';
-import { awayUntil } from '../core/steps/stand-in';
+import { uncoveredAbsenceOf } from '../core/steps/stand-in';
 import { currentApprovers, isUndecided } from '../core/steps/steps';
 import { countVotes } from '../core/steps/vote';
 import { isRunning } from '../core/steps/waiting';
@@ -56,7 +57,7 @@ import {
 
 export type ApprovalContext = Omit<
   StepContext,
-  'aboutOf' | 'awayUntil' | 'delegateOffer' | 'instead' | 'notAsked' | 'stuck' | 'subject'
+  'aboutOf' | 'absenceOf' | 'delegateOffer' | 'instead' | 'notAsked' | 'stuck' | 'subject'
 > & {
   readonly may: AllowedActionsView;
   readonly viewer?: AccountId;
@@ -77,7 +78,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     due: approval.due,
     subject: approval.subject,
     stuck: unreadable ?? (lacksRequester(approval) ? requesterGoneText(approval.ownerStandsIn) : undefined),
-    awayUntil: (id: PersonId, step: Step) => awayUntil(approval, id, step),
+    absenceOf: (id: PersonId, step: Step) => uncoveredAbsenceOf(approval, id, step),
     delegateOffer: (id: PersonId, seat: { step: number; holder: PersonId }) =>
       delegateOffer(approval, id, { ...seat, at: context.at }),
     aboutOf: (decision: Decision) => basisText(approval, decision),
@@ -229,7 +230,7 @@ type StepContext = Pick<Approval, 'due' | 'subject'> & {
   aboutOf(decision: Decision): string | undefined;
   /** Advice to show if no step can go on, because of the subject or the requester. */
   readonly stuck?: string | undefined;
-  awayUntil(id: PersonId, step: Step): Instant | undefined;
+  absenceOf(id: PersonId, step: Step): AbsenceEnd | undefined;
   delegateOffer(id: PersonId, seat: { step: number; holder: PersonId }): ReturnType<typeof delegateOffer>;
   readonly notAsked: readonly NotAsked[];
   /** Set if the step hasn't opened, and will ask its `instead`. */
@@ -313,7 +314,7 @@ function runningView(step: Step, stuck: string | undefined): Pick<StepView, 'ope
   return { openedAt: step.openedAt, dueAt: step.clock?.dueAt, deadlock: stuck };
 }
 
-export function toVoteView(step: Step, context?: Pick<StepContext, 'awayUntil'>): StepView['vote'] {
+export function toVoteView(step: Step, context?: Pick<StepContext, 'absenceOf'>): StepView['vote'] {
   const { vote, approvers } = step;
   if (vote === undefined) return undefined;
   const counts = countVotes(vote, approvers);
@@ -329,7 +330,7 @@ export function toVoteView(step: Step, context?: Pick<StepContext, 'awayUntil'>)
     choice: vote.choice,
     moderator: vote.moderator,
     moderatorAway:
-      vote.moderator && step.status === 'open' ? toAwayView(context?.awayUntil(vote.moderator, step)) : undefined,
+      vote.moderator && step.status === 'open' ? toAwayView(context?.absenceOf(vote.moderator, step)) : undefined,
     tie: tieText(vote.tie),
     uncounted: uncountedVotesText(step),
   };
@@ -348,8 +349,8 @@ function toApproverView(
     id,
     delegates: delegates
       .filter((each) => context.at < each.until && context.delegateOffer(each.id, { step: index, holder: id }))
-      .map(({ id: who, until }) => ({ id: who, until })),
-    away: step.status === 'open' && isUndecided(approver) ? toAwayView(context.awayUntil(id, step)) : undefined,
+      .map(({ id: who, until, timeZone }) => ({ id: who, until, timeZone })),
+    away: step.status === 'open' && isUndecided(approver) ? toAwayView(context.absenceOf(id, step)) : undefined,
     decision: decision && toDecisionView(decision, step, context),
     notice: request && toNoticeView(request, context.words),
     left: approver.left && reason ? neverAskedText(reason) : noLongerAskedText(step, approver, context),

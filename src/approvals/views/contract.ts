@@ -54,15 +54,15 @@ export type QuestionView = {
   isDropped?: true;
 };
 
-/** The person is unavailable and has no stand-in. `until` is omitted if they gave no return date. */
-export type AwayView = { until?: number };
+/** The person is unavailable and has no stand-in. `until`, a day in `timeZone`, is omitted if they gave none. */
+export type AwayView = { until?: number; timeZone?: string };
 
 export type ApproverView = {
   id: string;
   away?: AwayView;
   decision?: DecisionView;
   notice?: NoticeView;
-  delegates: readonly { id: string; until: number }[];
+  delegates: readonly { id: string; until: number; timeZone?: string }[];
   /** Why this person is no longer asked or cannot answer. */
   left?: string;
   /** Why the step has never asked this person, or won't when it opens. Follows their name. */

@@ -122,10 +122,10 @@ function toDryStepView(
     asks: asksText(step.asks),
     where: step.asks.type === 'external' ? whereExternal : where,
     quorum: quorumText(step.quorum, { vote: step.vote !== undefined, ...approverCount }),
-    people: people.map(({ id, delegates, awayUntil, isInstead }) => ({
+    people: people.map(({ id, delegates, absence, isInstead }) => ({
       id,
       isInstead,
-      away: toAwayView(awayUntil),
+      away: toAwayView(absence),
       delegates: delegates.map((delegate) => delegate.id),
       reachedBy: to.get(id) ?? 'nobody',
       cannotOpen: cannotOpen.some((person) => person === id) || undefined,

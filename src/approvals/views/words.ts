@@ -1,9 +1,9 @@
-import type { Instant } from '../../base/shared/brand';
 import { MINUTE_MS } from '../../base/shared/durations';
 import { formatDuration, plural } from '../../base/shared/format';
 import { minutesPerDay, WHOLE_DAY_MINUTES } from '../../base/shared/steps/working-day';
 import type { Calendar } from '../../base/time/calendar';
 import { NEVER } from '../../base/time/instant';
+import type { AbsenceEnd } from '../../site/people/core/absence';
 import type { Effect, Subject } from '../../site/subjects/core/model';
 import type {
   ApproverSource,
@@ -186,9 +186,10 @@ export const NO_SUCH_SUBJECT: Record<Kind, string> = {
   page: 'Confluence shows you no page with this id. It is the number in the address of the page.',
 };
 
-export function toAwayView(until: Instant | undefined): AwayView | undefined {
-  if (until === undefined) return undefined;
-  return { until: until === NEVER ? undefined : until };
+export function toAwayView(absence: AbsenceEnd | undefined): AwayView | undefined {
+  if (absence === undefined) return undefined;
+  const { until, timeZone } = absence;
+  return until === NEVER ? {} : { until, timeZone };
 }
 
 /** A sentence to append, or nothing if the step has no deadline. */

@@ -2,6 +2,7 @@ import type { Ports } from '../../base/ports';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { MINUTE_MS } from '../../base/shared/durations';
 import { NEVER } from '../../base/time/instant';
+import { endOfAbsence } from '../../site/people/core/absence';
 import type { Delegations } from '../../site/people/delegations';
 import { spaceKeyOf } from '../core/assignment';
 import { isOffShift } from '../core/choose/team';
@@ -14,7 +15,7 @@ import type { CandidateView } from './contract';
 
 export type CandidateDeps = Pick<Ports, 'clock'> & {
   assignable: Pick<AssignabilityCheck, 'filterAssignable'>;
-  delegations: Pick<Delegations, 'loadAbsences'>;
+  delegations: Pick<Delegations, 'loadAbsences' | 'loadRules'>;
   pools: Pick<Pools, 'load' | 'list'>;
   teams: Pick<Teams, 'load'>;
   jira: Parameters<typeof createRights>[0];
@@ -45,11 +46,13 @@ export async function fetchCandidates(
     absences.get(id)?.find(({ from, until }) => from <= now && now < until)?.until;
   const away = candidates.filter((id) => absenceEndOf(id) !== undefined);
   const withVisibleAbsence = await filterVisibleAbsences(deps, away, viewer, routing?.pool);
+  const rules = await deps.delegations.loadRules(withVisibleAbsence);
 
   return candidates.map((id): CandidateView => {
     const until = withVisibleAbsence.includes(id) ? absenceEndOf(id) : undefined;
     const isAvailable = !away.includes(id) && !offShift.some((member) => member.id === id);
-    return { id, isAvailable, backAt: until === NEVER ? undefined : until };
+    if (until === undefined || until === NEVER) return { id, isAvailable };
+    return { id, isAvailable, backAt: until, timeZone: endOfAbsence({ until }, rules.get(id) ?? []).timeZone };
   });
 }
 

@@ -72,8 +72,8 @@ export type AssignmentView = {
   explanation?: Explanation;
 };
 
-/** A person who can be assigned. `backAt` is set only for a viewer who may see their absence. */
-export type CandidateView = { id: string; isAvailable: boolean; backAt?: number };
+/** A person who can be assigned. `backAt` and its `timeZone` are set only for a viewer who may see their absence. */
+export type CandidateView = { id: string; isAvailable: boolean; backAt?: number; timeZone?: string };
 
 export type OfferView = {
   workItemId: string;

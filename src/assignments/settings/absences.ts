@@ -1,5 +1,8 @@
 import { type RefusedAnswer, refused } from '../../base/shared/answer';
-import type { AccountId, Instant } from '../../base/shared/brand';
+import type { AccountId } from '../../base/shared/brand';
+import { addDays } from '../../base/time/dates';
+import { resolveDayZone } from '../../messaging/delivery/reader-zone';
+import { resolveDays, type ZonedAbsence } from '../../site/people/absence-days';
 import { isActiveAbsence } from '../../site/people/core/absence';
 import type { DelegationRule } from '../../site/people/core/delegation';
 import { REFUSALS } from '../on-call/notify/refusals';
@@ -12,10 +15,11 @@ import type { SettingsDeps } from './deps';
  * refusal, or else undefined.
  */
 
-/** `until` is omitted when the member is back. */
-type AbsenceChange = { readonly who: AccountId; readonly by: AccountId; readonly until?: Instant };
+/** `backOn` is the member's first day back. It is omitted when they are back, and so is `absence`. */
+type AbsenceEntry = { readonly who: AccountId; readonly by: AccountId; readonly backOn?: string };
+type AbsenceChange = Omit<AbsenceEntry, 'backOn'> & { readonly absence?: ZonedAbsence };
 
-const OUT_OF_RANGE = refused('Choose a first day back within the next year.', 'until');
+const OUT_OF_RANGE = refused('Choose a day that hasn’t begun for this person, within the next year.', 'backOn');
 const HAS_DELEGATE = refused('This person has a delegate, so only they can change their absence.', 'person');
 const ONLY_OWN = refused('In a space’s pool, only the person or a Jira admin can change an absence.', 'person');
 const NOT_ENTERED_HERE = refused('You can end only an absence that a lead of this pool entered.', 'person');
@@ -32,26 +36,35 @@ export function isLeadsEntry({ pools, createdBy, person }: DelegationRule, { id,
 export async function changeAbsence(
   deps: SettingsDeps,
   pool: Pool,
-  change: AbsenceChange,
+  { who, by, backOn }: AbsenceEntry,
 ): Promise<RefusedAnswer | undefined> {
-  if (!(await deps.rights.checkAccountRights(change.by)).ok) return refused(REFUSALS['account-unknown']);
-  const holdsEverywhere = change.by === change.who || (await deps.routingRights.isAdmin());
+  if (!(await deps.rights.checkAccountRights(by)).ok) return refused(REFUSALS['account-unknown']);
+  const change = { who, by, absence: backOn === undefined ? undefined : await resolveAbsence(deps, pool, who, backOn) };
+  const holdsEverywhere = by === who || (await deps.routingRights.isAdmin());
   if (holdsEverywhere) return changeEverywhere(deps, pool, change);
   return pool.space === undefined ? changeInOwnPools(deps, pool, change) : ONLY_OWN;
+}
+
+/** If the member's zone is unknown, their working hours are the best guess. */
+async function resolveAbsence(deps: SettingsDeps, pool: Pool, who: AccountId, backOn: string): Promise<ZonedAbsence> {
+  const hours = pool.people.find(({ id }) => id === who)?.hours ?? pool.hours;
+  const timeZone = await resolveDayZone(deps, who, hours?.timeZone);
+  return resolveDays({ lastDay: addDays(backOn, -1) }, timeZone, deps.clock.now());
 }
 
 async function changeEverywhere(
   { delegations, clock, absenceChanged }: SettingsDeps,
   pool: Pool,
-  change: AbsenceChange,
+  { who, by, absence }: AbsenceChange,
 ): Promise<RefusedAnswer | undefined> {
-  const { who, by, until } = change;
   // An admin must not change who decides approvals on a member's behalf.
   const rules = (await delegations.loadRules([who])).get(who) ?? [];
   if (rules.some((rule) => rule.to.length > 0 && isActiveAbsence(rule, clock.now()))) return HAS_DELEGATE;
-  const result = await (until === undefined ? delegations.setBack(who, by) : delegations.setAway(who, until, by));
+  const result = await (absence === undefined
+    ? delegations.setBack(who, by)
+    : delegations.setAway(who, absence.until, by, { timeZone: absence.timeZone }));
   if (!result.ok) return result.error.type === 'faults' ? OUT_OF_RANGE : undefined;
-  await absenceChanged(pool.id, change);
+  await absenceChanged(pool.id, { who, by, until: absence?.until });
   return undefined;
 }
 
@@ -59,14 +72,13 @@ async function changeEverywhere(
 async function changeInOwnPools(
   { delegations, pools, absenceChanged }: SettingsDeps,
   pool: Pool,
-  change: AbsenceChange,
+  { who, by, absence }: AbsenceChange,
 ): Promise<RefusedAnswer | undefined> {
-  const { who, by, until } = change;
   const ledPools = (await pools.loadAll()).filter(({ lead }) => lead === by).map(({ id }) => id);
-  const result = await (until === undefined
+  const result = await (absence === undefined
     ? delegations.setBack(who, by, (rule) => isLeadsEntry(rule, pool))
-    : delegations.setAway(who, until, by, { pools: ledPools }));
-  if (!result.ok) return until === undefined ? NOT_ENTERED_HERE : OUT_OF_RANGE;
-  await absenceChanged(pool.id, change);
+    : delegations.setAway(who, absence.until, by, { pools: ledPools, timeZone: absence.timeZone }));
+  if (!result.ok) return absence === undefined ? NOT_ENTERED_HERE : OUT_OF_RANGE;
+  await absenceChanged(pool.id, { who, by, until: absence?.until });
   return undefined;
 }

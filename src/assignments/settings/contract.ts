@@ -39,8 +39,10 @@ export type MemberView = {
   isOnCall: boolean;
   /** Admins and the member see `away` and `off-shift`, as does the lead if an admin added the member. */
   status: 'available' | 'not-available' | 'away' | 'off-shift' | 'inactive';
-  /** Set if the status is `away` and the absence has an end date. */
+  /** With `away`, the end of the absence. With `off-shift`, when the member next works. */
   backAt?: number;
+  /** With `away`, the zone in which the first day back is shown. */
+  timeZone?: string;
   /** Set if the member is away, and an editor of the pool can end that absence. */
   mayEndAbsence?: true;
 };

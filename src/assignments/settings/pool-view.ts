@@ -1,7 +1,9 @@
+import type { DelegationRule } from '../../site/people/core/delegation';
+import type { AccountId, Instant } from '../../base/shared/brand';
 import { textKey } from '../../base/shared/names';
 import { loadWorkingTime } from '../../base/time/calendar';
 import { NEVER } from '../../base/time/instant';
-import { absenceAt } from '../../site/people/core/absence';
+import { type Absence, absenceAt, appliesToPool, endOfAbsence } from '../../site/people/core/absence';
 import type { Team } from '../core/choose/team';
 import { availableAmong } from '../core/on-call/coverage';
 import type { StoredPool } from '../definition/pools';
@@ -65,19 +67,22 @@ export async function buildPoolView(
    * The viewer learns why a member isn't available if they may see that member's absences. An editor of the pool also
    * sees an absence that its lead entered.
    */
-  function availabilityOf(member: Team['members'][number]): Pick<MemberView, 'status' | 'backAt' | 'mayEndAbsence'> {
+  function availabilityOf(
+    member: Team['members'][number],
+  ): Pick<MemberView, 'status' | 'backAt' | 'timeZone' | 'mayEndAbsence'> {
     const { id } = member;
     const seesAllAbsences = visibleAbsences.has(id);
-    const leadsEntries = delegationRules.get(id)?.filter((rule) => summary.mayEdit && isLeadsEntry(rule, pool)) ?? [];
+    const rules = delegationRules.get(id) ?? [];
+    const leadsEntries = rules.filter((rule) => summary.mayEdit && isLeadsEntry(rule, pool));
     const absenceByLead = absenceAt(leadsEntries, now);
     const mayKnowWhy = seesAllAbsences || absenceByLead !== undefined;
     const status = statusOf(member, id === personOnCall, mayKnowWhy);
+    if (status === 'off-shift') return { status, backAt: nextAtWork(team, id, absences.get(id)) };
     if (status !== 'away') return { status };
 
-    const shownAbsence = seesAllAbsences ? absences.get(id)?.find((absence) => absence.until > now) : absenceByLead;
-    const until = shownAbsence?.until;
+    const end = returnFromAbsence(seesAllAbsences ? rules.filter((rule) => appliesToPool(rule, pool.id)) : leadsEntries, now);
     const mayEnd = mayEndAnyAbsence || absenceByLead !== undefined || id === caller.accountId;
-    return { status, backAt: until === NEVER ? undefined : until, mayEndAbsence: mayEnd || undefined };
+    return { status, ...end, mayEndAbsence: mayEnd || undefined };
   }
 
   const members = team.members.map((member): MemberView => {
@@ -88,6 +93,20 @@ export async function buildPoolView(
   });
   // Only editors get the draft: it contains each person's working hours, which would reveal who is away.
   return { ...summary, maySee: true, version: revision, draft: summary.mayEdit ? toDraft(pool) : undefined, members };
+}
+
+function returnFromAbsence(rules: readonly DelegationRule[], now: Instant): Pick<MemberView, 'backAt' | 'timeZone'> {
+  const absence = absenceAt(rules, now);
+  if (absence === undefined || absence.until === NEVER) return {};
+  return { backAt: absence.until, timeZone: endOfAbsence(absence, rules).timeZone };
+}
+
+/** The start of the member's next working hours outside an absence. Undefined if that absence has no end. */
+function nextAtWork(team: Team, id: AccountId, absences: readonly Absence[] = []): Instant | undefined {
+  const start = team.after(id, 0);
+  const absence = absences.find(({ from, until }) => from <= start && start < until);
+  if (absence === undefined) return start;
+  return absence.until === NEVER ? undefined : nextAtWork(team.later(absence.until), id, absences);
 }
 
 function statusOf(

@@ -8,6 +8,7 @@ import { err, ok, type Result } from '../../base/shared/result';
 import { isSameJson } from '../../base/shared/same-json';
 import type { Project } from '../../clients/atlassian/jira/routing';
 import { call, parsedLater, requestId } from '../../features/call';
+import { enteredDay } from '../../site/people/absence-days';
 import { refuseOlderVersion } from '../../site/people/newer-version';
 import { detachHolder } from '../core/choose/leaving';
 import { isUsableIn } from '../core/choose/usable';
@@ -45,7 +46,7 @@ const saveInput = z.extend(draftInput, { requestId: z.optional(requestId) });
 const awayInput = z.object({
   id: poolId,
   person: z.pipe(z.string(), z.transform(toAccountId)),
-  until: z.nullable(z.number()),
+  backOn: z.nullable(enteredDay),
 });
 
 /** A new pool has no `existing`, and a pool of the site has no `space` that owns it. */
@@ -330,16 +331,16 @@ export function createPoolCalls(deps: SettingsDeps) {
       },
     }),
 
-    /** `until` is the start of the first day back, and null ends the absence. The member is notified. */
+    /** `backOn` is the member's first day back, and null ends the absence. The member is notified. */
     'pools/set-away': call({
       access: 'shared',
       input: awayInput,
-      async run({ id, person: who, until }, caller): Promise<Answer<PoolView>> {
+      async run({ id, person: who, backOn }, caller): Promise<Answer<PoolView>> {
         const editable = await loadEditable(caller, id);
         if (!editable.ok) return editable.error;
         const { members, name } = editable.value.pool;
         if (!members.some((each) => each.id === who)) return refused(`Choose a member of ${name}.`, 'person');
-        const change = { who, by: caller.accountId, until: until ?? undefined };
+        const change = { who, by: caller.accountId, backOn: backOn ?? undefined };
         return (await changeAbsence(deps, editable.value.pool, change)) ?? loadView(caller, id);
       },
     }),

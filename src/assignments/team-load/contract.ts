@@ -2,7 +2,7 @@ import type { RoutingObstacle } from '../core/codes';
 import type { AssignmentView } from '../panel/contract';
 import type { PoolView } from '../settings/contract';
 
-/** Measured in working hours, except for on-call work, which is measured around the clock. */
+/** Measured in the working hours of the person who got the work, except for on-call work, which is measured around the clock. */
 export type Timing = { count: number; medianSeconds: number; p90Seconds: number };
 
 export type RoutingFigures = {
@@ -10,7 +10,7 @@ export type RoutingFigures = {
   toRoute?: Timing;
   toAccept?: Timing;
   toStart?: Timing;
-  /** The time from an offer to its acceptance, measured in the person's working hours. */
+  /** The time from an offer to its acceptance. */
   toAnswer?: Timing;
   /** Includes each person whom paging adds. An offer's outcome is counted on the day the offer was made. */
   offers: number;

@@ -121,14 +121,14 @@ export function createMetrics(deps: Deps): Metrics {
 /** Every figure is a histogram of durations. Something that is only counted has the duration 0. */
 const histogramOfOne = (durationMs: number): Record<string, number> => ({ [bucketOf(durationMs)]: 1 });
 
-/** Durations are in working time, except for on-call work, which is measured around the clock. */
+/** Durations are in the worker's own hours, except for on-call work, which is measured around the clock. */
 async function buildAdditions(pool: Pool, timeZone: string, { samples }: Batch): Promise<readonly Addition[]> {
   const { between } = await loadWorkingTime();
   const dateOf = dateFormatterFor(timeZone);
   return samples
     .filter((sample) => sample.pool === pool.id)
-    .map(({ measure, at, since = at, offer, isOnCall }) => {
-      const hours = pool.people.find(({ id }) => id === offer?.to)?.hours ?? pool.hours;
+    .map(({ measure, at, since = at, offer, worker, isOnCall }) => {
+      const hours = pool.people.find(({ id }) => id === worker)?.hours ?? pool.hours;
       const durationMs = between(isOnCall ? undefined : hours, since, at);
       const total = { [measure]: histogramOfOne(durationMs) };
       // An offer's outcome counts on the day the offer was made.

@@ -1,8 +1,13 @@
 export type InputIssue = {
   readonly field: string;
   readonly problem: string;
-  /** The period of a saved entry that is in the way. A form names it in its reader's time zone. */
-  readonly overlaps?: { readonly from: number; readonly until: number; readonly isOpenEnded?: true };
+  /** The period of a saved entry that is in the way. A form names its days in `timeZone`. */
+  readonly overlaps?: {
+    readonly from: number;
+    readonly until: number;
+    readonly isOpenEnded?: true;
+    readonly timeZone?: string;
+  };
 };
 
 const toMessage = (what: string, issues: readonly InputIssue[]) =>

@@ -3,6 +3,8 @@ import { type Answer, answered, refused, refusedFor } from '../../base/shared/an
 import { type AccountId, toDefinitionId } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
 import type { Result } from '../../base/shared/result';
+import { type ReaderZoneDeps, resolveDayZone } from '../../messaging/delivery/reader-zone';
+import { enteredDays, hasDays } from '../../site/people/absence-days';
 import { MAX_DELEGATES } from '../../site/people/core/delegation';
 import { type DelegationView, toDelegationViews } from '../../site/people/core/delegation-view';
 import type { DelegationRefusal } from '../../site/people/delegations';
@@ -10,7 +12,7 @@ import { call, requestId } from '../call';
 import type { Services } from '../module';
 import { accountId } from './inputs';
 
-type Deps = Pick<Services, 'clock' | 'profiles' | 'delegations' | 'delegationsChanged'>;
+type Deps = ReaderZoneDeps & Pick<Services, 'clock' | 'profiles' | 'delegations' | 'delegationsChanged'>;
 type Absences = Promise<Answer<readonly DelegationView[]>>;
 
 const MAX_DEFINITIONS = 200;
@@ -22,6 +24,7 @@ const instant = z.number().check(z.gte(0, 'must be a date'), z.lte(LAST_INSTANT,
 const editInput = z.object({
   id,
   requestId,
+  ...enteredDays,
   from: instant,
   until: instant,
   definitions: z.union(
@@ -65,7 +68,8 @@ export function createAbsenceCalls(deps: Deps) {
         const active = await profiles.fetchActiveStatus([person, ...to], SKIP_CACHE);
         if (!active.get(person)) return INACTIVE;
         if (to.some((delegate) => !active.get(delegate))) return INACTIVE_DELEGATE;
-        return announceAndAnswer(person, await delegations.save(person, draft, by));
+        const timeZone = hasDays(draft) ? await resolveDayZone(deps, person, draft.timeZone) : undefined;
+        return announceAndAnswer(person, await delegations.save(person, { ...draft, timeZone }, by));
       },
     }),
 

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { normalizeText } from '../../base/shared/names';
+import { resolveReaderZone } from '../../messaging/delivery/reader-zone';
 import { isErased } from '../../site/people/erased';
 import { call } from '../call';
 import { REASONS } from '../history/reasons';
@@ -65,7 +66,8 @@ export function createPersonCalls(services: Services, engines: readonly EngineWi
         if (await isErased(services.store, id)) return refused(ERASED_ACCOUNT);
         const account = await roster.fetchAccount(id);
         const [slackOf, absences] = await Promise.all([fetchSlackViews([id]), loadAbsenceViews(services, id)]);
-        return answered({ ...account, slack: slackOf(id), absences });
+        const timeZone = await resolveReaderZone(services, id, 'cached');
+        return answered({ ...account, slack: slackOf(id), absences, timeZone });
       },
     }),
 

@@ -14,7 +14,11 @@ export type AccountStatus = 'active' | 'deactivated' | 'customer' | 'unknown';
 /** `name` is missing for an unknown account. */
 export type AccountView = { accountId: string; name?: string; status: AccountStatus };
 
-export type PersonPageView = AccountView & { slack: PersonView; absences: readonly DelegationView[] };
+export type PersonPageView = AccountView & {
+  slack: PersonView;
+  absences: readonly DelegationView[];
+  timeZone?: string;
+};
 
 /** The open approvals, definitions and pools that depend on a person. `stuck` is 0 while they are active. */
 export type PlaceCounts = { approvals: number; stuck: number; definitions: number; pools: number };

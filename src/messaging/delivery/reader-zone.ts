@@ -34,6 +34,13 @@ export async function resolveReaderZone(
   }
 }
 
+/** The zone of a day that is entered for the person. If theirs is unknown, it is the first usable guess, or UTC. */
+export const resolveDayZone = async (
+  deps: ReaderZoneDeps,
+  person: AccountId,
+  ...guesses: readonly (string | undefined)[]
+): Promise<string> => firstKnownZone(await resolveReaderZone(deps, person, 'find'), ...guesses) ?? 'UTC';
+
 /** Tells the reader, in their own time zone, when Baton's pause for Atlassian's quota ends. */
 export async function describePause(
   deps: ReaderZoneDeps,

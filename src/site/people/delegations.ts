@@ -13,6 +13,7 @@ import {
 import type { InputIssue } from '../../base/shared/errors';
 import { readOrThrow } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
+import { daysOf, hasDays, resolveDays } from './absence-days';
 import {
   type Absence,
   absencesIn,
@@ -48,22 +49,24 @@ const storedRule = z.object({
   createdBy: account,
   pools: z.optional(z.array(z.string())),
   endsMidDay: z.optional(z.literal(true)),
+  timeZone: z.optional(z.string()),
   endedBy: z.optional(account),
   toldIn: z.optional(z.string()),
 });
 const storedRow = z.object({
   version: z.number(),
-  data: z.object({ v: z.literal(1), person: personId, rules: z.array(storedRule) }),
+  data: z.object({ v: z.literal([1, 2]), person: personId, rules: z.array(storedRule) }),
 });
 
 type Rules = ReadonlyMap<PersonId, readonly DelegationRule[]>;
 type StoredRules = { readonly version: number; readonly rules: readonly DelegationRule[] };
 type Change = { readonly nextRules: readonly DelegationRule[]; readonly changedRule: DelegationRule };
+type Decision = Result<Change, DelegationRefusal>;
 /** Whose rules are changed, and by whom. An admin's change of a plain absence is audited too (`isByAdmin`). */
 type Edit = { readonly person: PersonId; readonly by: PersonId; readonly isByAdmin?: boolean };
 
 /** Without `from`, the absence begins now. */
-export type AbsenceOptions = Partial<Pick<DelegationRule, 'from' | 'pools' | 'endsMidDay'>>;
+export type AbsenceOptions = Partial<Pick<DelegationRule, 'from' | 'pools' | 'endsMidDay' | 'timeZone'>>;
 
 export type DelegationRefusal =
   { readonly type: 'faults'; readonly faults: readonly InputIssue[] } | { readonly type: 'gone' };
@@ -224,12 +227,12 @@ export function createDelegations(deps: Pick<Ports, 'store' | 'ids' | 'clock' | 
   const updateRules = (
     { person, by, isByAdmin }: Edit,
     at: Instant,
-    decide: (stored: StoredRules) => Result<Change, DelegationRefusal>,
+    decide: (stored: StoredRules) => Decision | Promise<Decision>,
   ): Promise<Result<DelegationRule, DelegationRefusal>> =>
     retryOnConflict('delegations', async () => {
       const value = await store.getEntity('delegation', keyPart(person));
       const stored = value === undefined ? { version: 0, rules: [] } : parseRules(value);
-      const decided = decide(stored);
+      const decided = await decide(stored);
       if (!decided.ok) return decided;
       const { nextRules, changedRule } = decided.value;
       const change = { before: stored.rules, after: nextRules, by, at, includesAbsences: isByAdmin };
@@ -246,9 +249,9 @@ export function createDelegations(deps: Pick<Ports, 'store' | 'ids' | 'clock' | 
   async function tryToWrite(person: PersonId, { version, rules }: StoredRules, auditWrites: readonly EntityWrite[]) {
     const row = { entity: 'delegation', key: keyPart(person), version } as const;
     const fitsOneWrite = version > 0 || auditWrites.length === 0;
-    if (fitsOneWrite) return writeNext(store, row, { data: { v: 1, person, rules } }, auditWrites);
+    if (fitsOneWrite) return writeNext(store, row, { data: { v: 2, person, rules } }, auditWrites);
     // A new row can't be created together with audit entries. Create it empty, and let the retry write both.
-    await writeNext(store, row, { data: { v: 1, person, rules: [] } });
+    await writeNext(store, row, { data: { v: 2, person, rules: [] } });
     return false;
   }
 
@@ -270,22 +273,33 @@ export function createDelegations(deps: Pick<Ports, 'store' | 'ids' | 'clock' | 
 export type Delegations = ReturnType<typeof createDelegations>;
 
 /** Adds the rule `id`, or replaces it. */
-function withEdit(
+async function withEdit(
   rules: readonly DelegationRule[],
   edit: DelegationEdit,
   origin: Pick<DelegationRule, 'id' | 'person' | 'createdAt' | 'createdBy'>,
-): Result<Change, DelegationRefusal> {
+): Promise<Decision> {
   const { id, person, createdAt: at } = origin;
   const replaced = rules.find((rule) => rule.id === id && rule.until > at);
   if (edit.id !== undefined && replaced === undefined) return err({ type: 'gone' });
 
-  const terms = applyEdit(edit, replaced);
+  const terms = applyEdit(await withDaysResolved(edit, replaced, at), replaced);
   if (!terms.ok) return err({ type: 'faults', faults: terms.error });
   const checked = checkDelegation({ ...terms.value, id, person }, { existing: rules, at });
   if (!checked.ok) return err({ type: 'faults', faults: checked.error });
   const endsMidDay = replaced?.until === terms.value.until ? replaced.endsMidDay : undefined;
-  const changedRule = { ...origin, ...terms.value, endsMidDay };
+  const changedRule = { ...origin, ...terms.value, endsMidDay, timeZone: replaced?.timeZone ?? edit.timeZone };
   return ok({ nextRules: [...rules.filter((rule) => rule.id !== id), changedRule], changedRule });
+}
+
+async function withDaysResolved(
+  edit: DelegationEdit,
+  saved: DelegationRule | undefined,
+  at: Instant,
+): Promise<DelegationEdit> {
+  if (!hasDays(edit)) return edit;
+  const { firstDay, timeZone = 'UTC' } = edit;
+  const lastDay = edit.lastDay ?? (saved && daysOf(saved, timeZone).lastDay);
+  return lastDay === undefined ? edit : { ...edit, ...(await resolveDays({ firstDay, lastDay }, timeZone, at, saved)) };
 }
 
 function parseRules(value: unknown): StoredRules {

@@ -38,7 +38,10 @@ it('offers a picker only people who can be assigned, with a first day back for t
     { id: BERT, isAvailable: true },
   ];
 
-  expect(accepted(await candidatesFor('lea'))).toEqual([{ ...ana, backAt: expect.any(Number) }, bert]);
+  expect(accepted(await candidatesFor('lea'))).toEqual([
+    { ...ana, backAt: expect.any(Number), timeZone: expect.any(String) },
+    bert,
+  ]);
   expect(accepted(await candidatesFor('bert'))).toEqual([ana, bert]);
   expect(await candidatesFor('eva')).toMatchObject({ ok: false });
 });
@@ -110,7 +113,7 @@ it('does not let a lead end a member’s delegation', async () => {
   const from = desk.sandbox.clock.now();
   await desk.call('ana', 'delegations/save', { from, until: from + 86_400_000, definitions: 'all', to: [BERT] });
 
-  expect(await desk.call('lea', 'pools/set-away', { id: desk.poolId, person: ANA, until: null })).toMatchObject({
+  expect(await desk.call('lea', 'pools/set-away', { id: desk.poolId, person: ANA, backOn: null })).toMatchObject({
     field: 'person',
   });
 });

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { InboxView, PanelView } from '../../../src/app/contract';
 import type { LoadView } from '../../../src/assignments/team-load/contract';
 import { account, berlin, nameOf, read, slackUser } from '../../support/help-desk';
+import { utcDay } from '../../support/spread-team';
 import { accepted, TEAM } from '../../support/story';
 import { ACCEPT, ANA, BERT, CHLOE, DECLINE, EVA, givenDesk } from './given-desk';
 
@@ -20,13 +21,13 @@ async function givenFullFallback() {
 /** Bert is away until Wednesday, and Ana has passed the work on. */
 async function givenWorkInFallback(action: { type: 'reassign'; isToSeniors?: boolean } = DECLINE) {
   const desk = await givenFullFallback();
-  const away = { id: desk.poolId, person: BERT, until: berlin(16, '00:00') };
+  const away = { id: desk.poolId, person: BERT, backOn: utcDay(berlin(16, '12:00')) };
   accepted(await desk.after(desk.story.admin('pools/set-away', away)));
   const id = await desk.report();
   await desk.act(id, 'ana', { ...DECLINE, pool: action.isToSeniors ? desk.seniors : undefined });
   expect([desk.state(id).routing?.pool, desk.asked(id)]).toEqual([desk.seniors, undefined]);
   const bringBack = async () =>
-    accepted(await desk.after(desk.story.admin('pools/set-away', { ...away, until: null })));
+    accepted(await desk.after(desk.story.admin('pools/set-away', { ...away, backOn: null })));
   return { ...desk, id, bringBack };
 }
 

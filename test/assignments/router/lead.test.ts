@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
 import { berlin, OFFICE_HOURS, read, slackUser } from '../../support/help-desk';
+import { utcDay } from '../../support/spread-team';
 import { accepted, TEAM } from '../../support/story';
 import { ANA, BERT, CHLOE, DECLINE, EVA, givenDesk, LEA } from './given-desk';
 import { givenNight, HIGHEST } from './given-night';
@@ -43,7 +44,7 @@ describe('Assign… in Slack', () => {
     const pool = { people: [{ id: ANA }], summaries: 'off', hours: OFFICE_HOURS };
     const desk = await givenDesk({ startAt: berlin(14, '10:30'), pool });
     await desk.act(await desk.report(), 'ana', DECLINE);
-    const absence = { id: desk.poolId, person: ANA, until: berlin(18, '00:00') };
+    const absence = { id: desk.poolId, person: ANA, backOn: utcDay(berlin(18, '12:00')) };
     if (isAway) accepted(await desk.after(desk.call('lea', 'pools/set-away', absence)));
     await desk.until(berlin(14, time));
 

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Answer, PoolView } from '../../../src/app/contract';
 import { confirming } from '../../support/confirming';
 import { account, berlin, SUPPORT_GROUP } from '../../support/help-desk';
+import { utcDay } from '../../support/spread-team';
 import { accepted } from '../../support/story';
 import { ANA, BERT, CHLOE } from './given-desk';
 import { DEV, FINN, givenNight, HIGHEST, MONDAY, type Night } from './given-night';
@@ -67,7 +68,7 @@ describe('removing the person on call', () => {
   it('pages for new work in the emptied shift as it does while that person is away', async () => {
     const [left, away] = [await givenNight(), await givenNight()];
     await left.after(removeAna(left));
-    const absence = { id: away.incidents, person: ANA, until: berlin(MONDAY, '09:00') };
+    const absence = { id: away.incidents, person: ANA, backOn: utcDay(berlin(MONDAY + 1, '12:00')) };
     accepted(await away.after(away.call('lea', 'pools/set-away', absence)));
     const pagedIn = (night: Night) => night.messagesOf(() => night.report(HIGHEST), 25);
 

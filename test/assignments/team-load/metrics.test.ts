@@ -10,6 +10,7 @@ import type { Store } from '../../../src/base/ports';
 import { toAccountId } from '../../../src/base/shared/brand';
 import { fakeClock, fakeQueue } from '../../support/fake-ports';
 import { createMemoryStore } from '../../support/memory-store';
+import { officeHoursIn } from '../../support/spread-team';
 import { assignment, HOUR_MS, item, NOW } from '../core/given-assignment';
 
 const ANA = toAccountId('ana');
@@ -159,6 +160,30 @@ function givenLog() {
     figures: () => metrics().loadFigures(POOL, { first: '2026-12-14', last: '2026-12-14' }),
   };
 }
+
+it('counts every time in the hours of the person who has the work, and not in the pool’s', async () => {
+  const createdAt = Date.parse('2026-12-14T10:00+01:00');
+  const people = [{ id: ANA, hours: officeHoursIn('Europe/Berlin') }];
+  const pool = poolSchema.parse({ ...POOL, hours: officeHoursIn('America/New_York'), people });
+  const clock = fakeClock(createdAt + 2 * HOUR_MS);
+  const store = createMemoryStore({ clock });
+  const minutes = { created: 0, offered: 2, accepted: 30, started: 40 };
+  const state = assignment({ item: item({ id: '1', createdAt }) });
+  const stored = { id: 'asg-1', version: 1, sequence: 4, state, outbox: [], commands: [] };
+  await store.commit([
+    { entity: 'assignment', key: 'asg-1', value: { ...assignmentCodec.write(stored), version: 1 } },
+    ...(['created', 'offered', 'accepted', 'started'] as const).map((name, index) => {
+      const entry = { sequence: index + 1, at: createdAt + minutes[name] * 60_000, event: EVENTS[name] };
+      return toAuditWrite({ ...entry, correlation: 'c', record: 'asg-1', actor: 'system', list: 'assignment' });
+    }),
+  ]);
+
+  const metrics = createMetrics({ store, clock, queue: fakeQueue(), pools: { load: async () => pool } });
+  const { total, people: rows } = await metrics.loadFigures(pool, { first: '2026-12-14', last: '2026-12-14' });
+
+  const times = [total.toRoute, total.toAccept, total.toStart, total.toAnswer, rows[0]?.toAnswer];
+  expect(times.map((time) => Number(time?.medianSeconds) / 60)).toEqual([2, 30, 40, 28, 28]);
+});
 
 describe('a metrics update', () => {
   it('counts each event once, even after a crash followed by two concurrent runs', async () => {

@@ -4,6 +4,7 @@ import { buildGoingAwayContent } from '../../../src/assignments/on-call/absence/
 import { toAccountId } from '../../../src/base/shared/brand';
 import { account, berlin, openHelpDesk, slackUser } from '../../support/help-desk';
 import { actionsOf, wordsOf } from '../../support/slack-reading';
+import { utcDay } from '../../support/spread-team';
 import { accepted, TEAM } from '../../support/story';
 
 let desk: Awaited<ReturnType<typeof openHelpDesk>>;
@@ -166,7 +167,8 @@ describe('the lead', () => {
     ['the person', () => goAway('for 2 weeks')],
     [
       'the lead',
-      () => desk.call('lea', 'pools/set-away', { id: poolId, person: account('ana'), until: berlin(28, '00:00') }),
+      () =>
+        desk.call('lea', 'pools/set-away', { id: poolId, person: account('ana'), backOn: utcDay(berlin(28, '12:00')) }),
     ],
   ])('is alerted to work left behind after %s entered an absence, until the person is back', async (_, enter) => {
     await enter();

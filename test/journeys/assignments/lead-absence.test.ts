@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { accountId } from '../../../sandbox/world/world';
 import { type Checkout, openCheckout } from '../../support/checkout';
+import { utcDay } from '../../support/spread-team';
 import { accepted } from '../../support/story';
 
 const [BEN, CLEO, TOM] = [accountId('ben'), accountId('cleo'), accountId('tom')];
@@ -22,7 +23,7 @@ afterEach(() => story.sandbox.close());
 const member = async (viewer: string, person: string, pool = id) =>
   accepted(await story.call(viewer, 'pools/get', { id: pool })).members.find((each) => each.id === person);
 const setAway = (by: string, person: string, until: number | null) =>
-  story.call(by, 'pools/set-away', { id, person, until });
+  story.call(by, 'pools/set-away', { id, person, backOn: until && utcDay(until) });
 
 it.each([
   ['a lead’s entry only in that lead’s pools', 'lena', 'available'],

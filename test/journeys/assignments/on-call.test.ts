@@ -198,7 +198,7 @@ describe('a schedule', () => {
     const { admin } = storyOf(story.sandbox);
     await admin('slack/save-names', { name: 'Baton', command: '/eu' });
     await admin('mechanism/save', { usual: 'both', allowed: [] });
-    await story.call('lena', 'pools/set-away', { id: poolId, person: TOM, until: Date.UTC(2026, 9, 15) });
+    await story.call('lena', 'pools/set-away', { id: poolId, person: TOM, backOn: '2026-10-15' });
     await story.settle(1);
 
     expect(JSON.stringify(story.sandbox.slack.messages(TEAM))).toContain('type /eu back');
@@ -206,8 +206,8 @@ describe('a schedule', () => {
   });
 
   it('notifies a member when the lead marks them as away or back', async () => {
-    for (const until of [Date.UTC(2026, 9, 15), null]) {
-      await story.call('lena', 'pools/set-away', { id: poolId, person: TOM, until });
+    for (const backOn of ['2026-10-15', null]) {
+      await story.call('lena', 'pools/set-away', { id: poolId, person: TOM, backOn });
       await story.settle(1);
     }
 

@@ -6,7 +6,6 @@ import { type Checkout, openCheckout } from '../../support/checkout';
 import { confirming } from '../../support/confirming';
 import { accepted, RELEASES, TEAM } from '../../support/story';
 
-const DAY_MS = 86_400_000;
 const MANAGERS = { id: routingWorld.groups[0]?.id ?? '', name: 'release-managers' };
 const people = (...names: string[]): object[] => names.map((name) => ({ id: accountId(name) }));
 const TRIAGE = { name: 'Triage', lead: accountId('ben'), people: people('cleo') };
@@ -38,7 +37,7 @@ describe('pool permissions', () => {
   });
 
   it('refuses every change by a member', async () => {
-    const input = { id: shop.pool, pool: TRIAGE, version: 1, person: accountId('tom'), until: null };
+    const input = { id: shop.pool, pool: TRIAGE, version: 1, person: accountId('tom'), backOn: null };
     for (const name of [
       'pools/save',
       'pools/check',
@@ -101,16 +100,16 @@ describe('the member list', () => {
   });
 
   it('notifies a member who was marked as away, and hides the reason from colleagues', async () => {
-    const absence = { id: shop.pool, person: accountId('tom'), until: shop.sandbox.clock.now() + 2 * DAY_MS };
+    const absence = { id: shop.pool, person: accountId('tom'), backOn: '2026-10-14' };
     accepted(await shop.call('ada', 'pools/set-away', absence));
     await shop.settle(1);
     expect(shop.slackOf('tom').filter((words) => /away/i.test(words))).toHaveLength(1);
     for (const viewer of ['ada', 'tom'])
-      expect(await memberAs(viewer, 'tom')).toMatchObject({ status: 'away', backAt: absence.until });
+      expect(await memberAs(viewer, 'tom')).toMatchObject({ status: 'away', backAt: Date.parse(absence.backOn) });
     const seen = await memberAs('sam', 'tom');
     expect([seen?.status, seen?.backAt]).toEqual(['not-available', undefined]);
 
-    await shop.call('ada', 'pools/set-away', { ...absence, until: null });
+    await shop.call('ada', 'pools/set-away', { ...absence, backOn: null });
     expect(await memberAs('sam', 'tom')).toMatchObject({ status: 'available' });
   });
 
@@ -124,17 +123,19 @@ describe('the member list', () => {
     await shop.call('ada', 'pools/set-away', {
       id: shop.pool,
       person: accountId('sam'),
-      until: shop.sandbox.clock.now() + DAY_MS,
+      backOn: '2026-10-13',
     });
     await shop.settle(1);
     expect([await memberAs('ada', 'sam'), await memberAs('ada', 'priya')]).toMatchObject([{ open: 0 }, { open: 1 }]);
   });
 
   it('refuses an absence in the past or for a person outside the pool', async () => {
-    const absence = { id: shop.pool, person: accountId('ben'), until: shop.sandbox.clock.now() + DAY_MS };
+    const absence = { id: shop.pool, person: accountId('ben'), backOn: '2026-10-13' };
     expect(await shop.call('ada', 'pools/set-away', absence)).toMatchObject({ field: 'person' });
-    expect(await shop.call('ada', 'pools/set-away', { ...absence, person: accountId('tom'), until: 1 })).toMatchObject({
-      field: 'until',
+    expect(
+      await shop.call('ada', 'pools/set-away', { ...absence, person: accountId('tom'), backOn: '2026-10-11' }),
+    ).toMatchObject({
+      field: 'backOn',
     });
   });
 

@@ -162,7 +162,7 @@ describe('a member’s absence', () => {
       expect(JSON.stringify(answer), name).not.toMatch(/away|backAt/i);
     }
     for (const name of ['pools/set-away', 'absence/ask-to-cover'] as const) {
-      const input = { id, poolId: id, person: CLEO, until: null, from: story.sandbox.clock.now() };
+      const input = { id, poolId: id, person: CLEO, backOn: null, from: story.sandbox.clock.now() };
       expect(await story.call('ben', name, input), name).toMatchObject({ ok: false });
     }
     expect(accepted(await story.admin('pools/get', { id })).members[0]).toMatchObject({ id: CLEO, status: 'away' });

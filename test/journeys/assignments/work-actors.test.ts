@@ -237,7 +237,7 @@ const ON_SCHEDULES: Record<ScheduleCommand, readonly [Case, ...Case[]]> = {
   override: [byLead('schedule/override', () => ({ ...evening(14), person: BEN }))],
   'remove-override': [byLead('schedule/remove-override', () => ({ id: schedule().overrides[0].id }))],
   'set-user-group': [byLead('schedule/set-user-group', () => ({ handle: '' }))],
-  'report-absence': [byLead('pools/set-away', () => ({ id: poolId, person: BEN, until: Date.UTC(2026, 9, 16) }))],
+  'report-absence': [byLead('pools/set-away', () => ({ id: poolId, person: BEN, backOn: '2026-10-16' }))],
 };
 
 /** An absence is stored separately from the schedule that reports it. */

@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import { accountId } from '../../../sandbox/world/world';
+import { utcDay } from '../../support/spread-team';
 import { RELEASES, SHOP_2, TEAM } from '../../support/story';
 import { offeredInSlack } from './answers';
 import { toldSince } from './received';
@@ -82,7 +83,7 @@ export const ROUTING_WRITES: Writes = {
   'pools/set-away': {
     'the person who is paged': ({ ask, pool, sandbox }) => ({
       by: 'lena',
-      input: { id: pool, person: SAM, until: sandbox.clock.now() + 3 * 86_400_000 },
+      input: { id: pool, person: SAM, backOn: utcDay(sandbox.clock.now() + 3 * 86_400_000) },
       count: async () => (await ask('person/get', { accountId: SAM })).absences.length,
     }),
   },

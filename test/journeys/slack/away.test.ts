@@ -67,7 +67,7 @@ it('keeps a planned absence when the person is back, and removes it only when th
 
   expect(await story.command('ben', 'back')).toMatch(/^You’re available again. You’ll be away from .*away cancel/);
   expect(await story.own('delegations/list', 'ben')).toMatchObject({ value: [{ state: 'coming' }] });
-  expect(await story.command('ben', 'away cancel')).toMatch(/^Your absence from .*2026-10-20.* is cancelled.$/);
+  expect(await story.command('ben', 'away cancel')).toMatch(/^Your absence from Tue, Oct 20 .* is cancelled.$/);
   expect(await story.command('ben', 'away cancel')).toContain('no planned absence');
 });
 

@@ -18,7 +18,12 @@ export type Fact = {
   /** The start of its duration. Without `isOnCall`, it may count in clock time or in working time. */
   readonly since?: Span;
   readonly isOnCall?: boolean;
+  /** Whose hours the duration counts, if that isn't `person`. */
+  readonly worker?: string;
 };
+
+/** A worker who can't be told from outside. */
+export const UNKNOWN_WORKER = 'unknown';
 
 /** The dates are inclusive. Baton has counted what happened before `counted.from`, and nothing after `counted.to`. */
 export type Scope = {
@@ -106,14 +111,19 @@ export function timingOf(pool: KnownPool, facts: readonly Fact[]): Record<keyof 
 /** Baton rounds to whole minutes with two significant digits, or below a minute to seconds. */
 const roundingOf = (seconds: number): number => (seconds < 59 ? 1 : 30 + (seconds < 6_000 ? 0 : seconds / 20));
 
-function secondsOf(pool: KnownPool, { at, since = at, person = '', isOnCall }: Fact): Range {
-  const own = pool.ownHours.get(person) ?? pool.hours;
-  // A person's own hours leave the pool with them.
-  const working = pool.formerMembers.includes(person) ? [own, pool.hours] : [own];
+function secondsOf(pool: KnownPool, { at, since = at, person = '', worker = person, isOnCall }: Fact): Range {
+  const working = possibleHoursOf(pool, worker);
   const calendars = [...(isOnCall === true ? [] : working), ...(isOnCall === false ? [] : [undefined])];
   const min = Math.min(...calendars.map((hours) => workingMs(hours, { from: since.to, to: at.from }))) / 1_000;
   const max = Math.max(...calendars.map((hours) => workingMs(hours, { from: since.from, to: at.to }))) / 1_000;
   return { min: Math.floor(min - roundingOf(min)), max: Math.ceil(max + roundingOf(max)) };
+}
+
+function possibleHoursOf(pool: KnownPool, worker: string): readonly (Hours | undefined)[] {
+  if (worker === UNKNOWN_WORKER) return [pool.hours, ...pool.ownHours.values()];
+  const own = pool.ownHours.get(worker) ?? pool.hours;
+  // A person's own hours leave the pool with them.
+  return pool.formerMembers.includes(worker) ? [own, pool.hours] : [own];
 }
 
 function workingMs(hours: Hours | undefined, { from, to }: Span): number {

@@ -1,5 +1,5 @@
 import { MINUTE_MS } from '../../../src/base/shared/durations';
-import type { Fact } from './bounds';
+import { type Fact, UNKNOWN_WORKER } from './bounds';
 import {
   type Deed,
   type DeedKind,
@@ -30,8 +30,10 @@ function factAt(history: History, at: Span, isSure = false): Fact {
   return { isSure, at, pools: known.map(({ pool }) => pool), isOnCall: others.length === 0 ? isOnCall : undefined };
 }
 
-const fromCreation = ({ createdAt }: History, fact: Fact): Fact => ({
+/** The time counts in the hours of the `worker`, who got, accepted, or started the work. */
+const fromCreation = ({ createdAt }: History, fact: Fact, worker = UNKNOWN_WORKER): Fact => ({
   ...fact,
+  worker,
   person: undefined,
   dated: undefined,
   since: { from: createdAt, to: createdAt },
@@ -61,7 +63,10 @@ export function toRoute(history: History): readonly Fact[] {
   const mayBeEarlier = blindSpots.some(({ from }) => from < first.at);
   const at = mayBeEarlier ? { from: createdAt, to: first.at } : timeOfChange(history, index);
   const isOnCall = ruleNamed(history.setting, first.rule)?.isOnCall;
-  return [fromCreation(history, { isSure: true, at, isOnCall, pools: mayBeEarlier ? undefined : [first.pool] })];
+  if (mayBeEarlier) return [fromCreation(history, { isSure: true, at, isOnCall })];
+  return [
+    fromCreation(history, { isSure: true, at, isOnCall, pools: [first.pool] }, first.offeredTo ?? written[0]?.to),
+  ];
 }
 
 const isSurelyRouted = (history: History): boolean => toRoute(history).some(({ isSure }) => isSure);
@@ -72,7 +77,7 @@ export function toAccept(history: History): readonly Fact[] {
   if (first === undefined) return [];
   const wasNeverHeld = history.shown.every(({ at, state }) => at > first.at.from || !HELD.includes(state));
   const isFirstHolder = wasNeverHeld && hasOnly(history, ['accept', 'decline', 'go away'], first.at.from);
-  if (first.isSure && isFirstHolder && isSurelyRouted(history)) return [fromCreation(history, first)];
+  if (first.isSure && isFirstHolder && isSurelyRouted(history)) return [fromCreation(history, first, first.person)];
   const at = { from: first.at.from, to: Math.max(...answers.map((answer) => answer.at.to)) };
   return [fromCreation(history, factAt(history, at))];
 }
@@ -106,7 +111,8 @@ export function toStart(history: History): readonly Fact[] {
   const [start] = deedsOf(history, 'start');
   if (start === undefined || !mayHavePool(history)) return [];
   const at = isSurelyRouted(history) ? plainStartOf(history) : undefined;
-  return [fromCreation(history, factAt(history, at ?? timeOfStart(history, start), at !== undefined))];
+  const holder = at && history.written.findLast((write) => write.at <= at.to)?.to;
+  return [fromCreation(history, factAt(history, at ?? timeOfStart(history, start), at !== undefined), holder)];
 }
 
 const timesToStartOf = ({ shown, setting }: History): readonly number[] =>

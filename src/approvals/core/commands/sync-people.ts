@@ -86,8 +86,8 @@ function mergeAbsences(
   const ongoing = stored.flatMap((absence) => {
     const confirmed = absences.find(({ id }) => id === absence.id);
     if (confirmed === undefined && lookedUp.includes(absence.id)) return [];
-    const { until } = confirmed ?? absence;
-    return until > at ? [{ ...absence, until }] : [];
+    const { until, timeZone } = confirmed ?? absence;
+    return until > at ? [{ ...absence, until, timeZone }] : [];
   });
   const begun = absences.filter(({ id }) => !stored.some((absence) => absence.id === id));
   return [...ongoing, ...begun.map((absence) => ({ ...absence, since: at }))];

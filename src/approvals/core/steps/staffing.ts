@@ -7,7 +7,7 @@ import {
   toExternalId,
 } from '../../../base/shared/brand';
 import { NEVER } from '../../../base/time/instant';
-import { absenceAt, appliesToPool } from '../../../site/people/core/absence';
+import { absenceAt, appliesToPool, endOfAbsence } from '../../../site/people/core/absence';
 import { withoutPlusTag } from '../../../site/people/core/addresses';
 import {
   activeDelegates,
@@ -88,9 +88,9 @@ export const awayAmong = (
   { delegations, at }: Pick<StaffingContext, 'delegations' | 'at'>,
 ): NonNullable<Staffing['away']> =>
   people.flatMap((id) => {
-    const rules = delegations.get(id)?.filter((rule) => appliesToPool(rule, undefined));
-    const absence = absenceAt(rules ?? [], at);
-    return absence === undefined ? [] : [{ id, until: absence.until }];
+    const rules = delegations.get(id)?.filter((rule) => appliesToPool(rule, undefined)) ?? [];
+    const absence = absenceAt(rules, at);
+    return absence === undefined ? [] : [{ id, ...endOfAbsence(absence, rules) }];
   });
 
 type ExclusionsByPerson = ReadonlyMap<PersonId, StepExclusion>;

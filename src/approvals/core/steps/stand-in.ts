@@ -1,4 +1,5 @@
 import type { AccountId, Instant, PersonId } from '../../../base/shared/brand';
+import type { AbsenceEnd } from '../../../site/people/core/absence';
 import { type ApprovalWithAbsences, inabilityOf, runningDelegatesOf, type StepSeats } from '../cover/inability';
 import type { Approval } from '../model';
 
@@ -33,11 +34,17 @@ export function standInsFor(
   return areAllAway ? [] : actors;
 }
 
+/** The end of a person's absence, if no one stands in for them. */
+export const uncoveredAbsenceOf = (
+  approval: ApprovalWithOwner,
+  person: PersonId,
+  step?: StepSeats,
+): AbsenceEnd | undefined =>
+  standInsFor(approval, person, { step }).length > 0 ? undefined : approval.away?.find(({ id }) => id === person);
+
 /** When an absent person without a stand-in returns. `NEVER` if they gave no return date. */
 export const awayUntil = (approval: ApprovalWithOwner, person: PersonId, step?: StepSeats): Instant | undefined =>
-  standInsFor(approval, person, { step }).length > 0
-    ? undefined
-    : approval.away?.find(({ id }) => id === person)?.until;
+  uncoveredAbsenceOf(approval, person, step)?.until;
 
 /**
  * Whether the requester may be a customer who can use only the service portal. A restart carries `ownerStandsIn` over,

@@ -1,5 +1,5 @@
 import { isExternal } from '../../../base/shared/brand';
-import { NEVER } from '../../../base/time/instant';
+import { calendarDay, NEVER } from '../../../base/time/instant';
 import { readsFromOutside } from '../../../messaging/core/stored-access';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { StepDoubt } from '../../../site/subjects/core/doubts';
@@ -255,10 +255,10 @@ export function unavailable(source: MessageSource): ApprovalMessage {
   const absences = unavailableIn(approval, row);
   const lines = absences
     .slice(0, MAX_ABSENCES)
-    .map(({ id: person, until: at }) =>
+    .map(({ id: person, until: at, timeZone }) =>
       at === NEVER
         ? phrase`${{ person }}: Not available.`
-        : phrase`${{ person }}: Not available, back on ${{ at, slackFormat: '{date_short}' }}.`,
+        : phrase`${{ person }}: Not available, back on ${{ at, slackFormat: '{date_short}', day: timeZone && calendarDay(at, timeZone) }}.`,
     );
   const step = approval.steps[row.step];
   const delegateLines = step?.status === 'open' ? delegatesWithoutAccessIn(approval, step, absences) : [];

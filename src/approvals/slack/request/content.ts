@@ -3,6 +3,7 @@ import { shortListParts } from '../../../base/shared/format';
 import { newsNoteOf } from '../../../base/shared/steps/told-channel';
 import { NEVER } from '../../../base/time/instant';
 import { fullNameOf } from '../../../messaging/templates/variables';
+import { formatDayIn } from '../../../site/people/absence-days';
 import type { SubjectState } from '../../../site/subjects/core/model';
 import { peopleIn, withNames } from '../../../site/subjects/core/person-token';
 import type { Definition } from '../../core/definition';
@@ -148,17 +149,18 @@ export async function describeAbsences(
   reader: Reader,
 ): Promise<ReadonlyMap<number, string>> {
   const away = steps.map(({ step, people }) =>
-    step.status === 'left-out' ? [] : people.filter(({ awayUntil }) => awayUntil !== undefined).slice(0, MAX_NAMED),
+    step.status === 'left-out' ? [] : people.filter(({ absence }) => absence !== undefined).slice(0, MAX_NAMED),
   );
   if (away.flat().length === 0) return new Map();
   const nameOf = await fetchNameLookup(
     deps,
     away.flat().map(({ id }) => id),
   );
-  const timeZone = (await reader.timeZone()) ?? 'UTC';
-  const day = new Intl.DateTimeFormat('en-US', { weekday: 'short', month: 'short', day: 'numeric', timeZone });
-  const lineOf = ({ id, awayUntil = NEVER }: DryRunStep['people'][number]) =>
-    `${nameOf(id)}: Not available${awayUntil === NEVER ? '' : `, back on ${day.format(awayUntil)}`}.`;
+  const readersZone = (await reader.timeZone()) ?? 'UTC';
+  function lineOf({ id, absence }: DryRunStep['people'][number]): string {
+    const { until = NEVER, timeZone = readersZone } = absence ?? {};
+    return `${nameOf(id)}: Not available${until === NEVER ? '' : `, back on ${formatDayIn(until, timeZone)}`}.`;
+  }
   return new Map(away.map((people, index) => [index, people.map(lineOf).join('\n')]));
 }
 

@@ -25,6 +25,8 @@ export type Sample = {
   readonly offer?: { readonly to: AccountId; readonly at: Instant };
   /** The start time, for a measure that has a duration. */
   readonly since?: Instant;
+  /** The person whose working hours the duration counts: the one who got, accepted, or started the work. */
+  readonly worker?: AccountId;
   /** For on-call work, nights and weekends count toward the duration. */
   readonly isOnCall?: boolean;
 };
@@ -46,6 +48,7 @@ type Holding = { readonly pool?: string; readonly isLate?: true };
 export function samplesOf(entries: readonly TimedEvent[], createdAt: Instant): readonly Sample[] {
   let state: ItemState = { milestonesLeft: [] };
   let holding: Holding = {};
+  let holder: AccountId | undefined;
   let offers = NO_OFFERS;
   return entries.flatMap(({ at, event }): readonly Sample[] => {
     const reached = state.milestonesLeft.filter((milestone) => milestone === milestoneOf(event));
@@ -60,10 +63,12 @@ export function samplesOf(entries: readonly TimedEvent[], createdAt: Instant): r
     const holderMeasure = holderMeasureOf(event, holding);
     const holderPool = holding.pool;
     holding = holdingAfter(event, holding, pool);
+    holder = holderAfter(event, holder);
+    const worker = event.type === 'assignment.resolved' ? event.to : holder;
 
     if (pool === undefined) return [];
     return [
-      ...reached.map((measure) => ({ measure, pool, at, since: createdAt, isOnCall })),
+      ...reached.map((measure) => ({ measure, pool, at, since: createdAt, worker, isOnCall })),
       ...offerSamplesOf(step, at),
       ...(event.type === 'assignment.overridden' ? [{ measure: 'overridden', pool, at } as const] : []),
       ...(holderMeasure === undefined ? [] : [{ measure: holderMeasure, pool: holderPool ?? pool, at }]),
@@ -76,7 +81,7 @@ function offerSamplesOf({ counted }: OfferStep, at: Instant): readonly Sample[] 
   const { pool, isOnCall, ...offer } = counted.offer;
   return counted.measures.map((measure) => {
     const since = measure === 'accepted' ? offer.at : undefined;
-    return { measure, pool, at, offer, since, isOnCall };
+    return { measure, pool, at, offer, since, worker: offer.to, isOnCall };
   });
 }
 
@@ -97,6 +102,16 @@ function holdingAfter(event: AssignmentEvent, holding: Holding, pool: string | u
   const isTaken =
     event.type === 'assignment.accepted' || (event.type === 'assignment.resolved' && event.outcome === 'assigned');
   return isTaken ? { pool: holding.pool ?? pool } : holding;
+}
+
+function holderAfter(event: AssignmentEvent, holder: AccountId | undefined): AccountId | undefined {
+  if (event.type === 'assignment.accepted') return event.by;
+  if (event.type === 'assignment.resolved') return event.outcome === 'assigned' ? event.to : holder;
+  const hasNewHolder =
+    event.type === 'assignment.reassigned' ||
+    event.type === 'assignment.overridden' ||
+    event.type === 'assignment.adopted';
+  return hasNewHolder ? event.to : holder;
 }
 
 function milestoneOf(event: AssignmentEvent): Milestone | undefined {

@@ -119,6 +119,7 @@ export function createSummaries(deps: Deps): Summaries {
       load: await describeWorkloads(store, pool),
     };
     const hasTimes = isWeek || figures.toAnswer !== undefined;
+    const hasHours = pool.hours !== undefined || pool.people.some(({ hours }) => hours !== undefined);
     const statement = isWeek
       ? workCatalog.say('weekly-summary', {
           ...commonValues,
@@ -133,7 +134,7 @@ export function createSummaries(deps: Deps): Summaries {
       about: `${pool.name}, ${isWeek ? `week of ${dayText(first)}` : dayText(last)}`,
       notes: period.standIns && [phrase`You get this summary for ${{ person: pool.lead }}, who isn’t available.`],
       facts: [
-        ...(pool.hours && hasTimes ? [['Times are in working hours']] : []),
+        ...(hasHours && hasTimes ? [['Times are in working hours']] : []),
         ...(countedUntil === undefined ? [] : [phrase`Counted until ${{ at: countedUntil }}`]),
       ],
       link: { url: `${await pageUrl()}/load/${pool.id}`, name: pool.name, label: 'Open Team load' },

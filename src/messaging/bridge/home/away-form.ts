@@ -3,9 +3,8 @@ import { isExternal, type PersonId, type SlackUserId, toSlackUserId } from '../.
 import type { InputIssue } from '../../../base/shared/errors';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { isDate } from '../../../base/time/check-calendar';
-import { dateFormatterFor } from '../../../base/time/dates';
 import { calendarDay, NEVER } from '../../../base/time/instant';
-import type { Absence } from '../../../site/people/core/absence';
+import { daysOf, type ZonedAbsence } from '../../../site/people/absence-days';
 import { type DelegationRule, MAX_DELEGATES } from '../../../site/people/core/delegation';
 import type { People } from '../../../site/people/core/model';
 import { DELEGATE_FORM, DELEGATE_HERE_FORM } from '../../blocks/actions';
@@ -71,12 +70,6 @@ export const delegateForm = (token: string): ModalView => ({
 
 const EFFECT =
   'Your delegates can decide for you on all these days, and you can still decide yourself. New work goes to others. To delegate only some approvals, use Baton’s My settings in Jira or Confluence.';
-
-/** The days that the form shows for a saved absence. One without an end has no last day. */
-export function daysOf({ from, until }: Absence, timeZone: string): { firstDay: string; lastDay?: string } {
-  const dayOf = dateFormatterFor(timeZone);
-  return { firstDay: dayOf(from), lastDay: until === NEVER ? undefined : dayOf(until - 1) };
-}
 
 const dayInput = (block: string, text: string, initial: string | undefined): InputBlock =>
   input(block, text, { type: 'datepicker', action_id: block, initial_date: initial });
@@ -151,7 +144,8 @@ export function awayFormFaults(issues: readonly InputIssue[], { firstDay }: Away
   return Object.fromEntries(byBlock);
 }
 
-function overlapText({ from, until }: Absence, timeZone: string): string {
+function overlapText(other: ZonedAbsence, personsZone: string): string {
+  const { from, until, timeZone = personsZone } = other;
   const end = until === NEVER ? 'until further notice' : `through ${calendarDay(until - 1, timeZone)}`;
   return `This overlaps another absence (${calendarDay(from, timeZone)} ${end}). Choose other days, or change or remove that one first.`;
 }

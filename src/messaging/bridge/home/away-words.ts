@@ -3,10 +3,12 @@ import { type Instant, isExternal } from '../../../base/shared/brand';
 import { plural } from '../../../base/shared/format';
 import { dateFormatterFor } from '../../../base/time/dates';
 import { firstKnownZone, NEVER, timeOfDay } from '../../../base/time/instant';
+import { formatDayIn } from '../../../site/people/absence-days';
 import {
   type Absence,
   absenceAt,
   appliesToPool,
+  endOfAbsence,
   plannedAbsence,
   runningDelegation,
 } from '../../../site/people/core/absence';
@@ -14,7 +16,7 @@ import type { DelegationRule } from '../../../site/people/core/delegation';
 import type { People } from '../../../site/people/core/model';
 import { dayStartingAt, personIn, slackDate, untilDayOf } from '../../blocks/elements';
 
-type Period = Pick<DelegationRule, 'from' | 'until' | 'endsMidDay'>;
+type Period = Pick<DelegationRule, 'from' | 'until' | 'endsMidDay' | 'timeZone'>;
 
 const CANCEL = `${APP_COMMAND} away cancel`;
 
@@ -29,10 +31,11 @@ export function typedStart(from: Instant, timeZone: string): string {
   return time === '00:00' ? date : `${date} ${time}`;
 }
 
-export function cancelledText({ from, until, endsMidDay }: Period): string {
-  if (until === NEVER) return `Your absence from ${slackDate(from)} is cancelled.`;
-  const end = endsMidDay ? `until ${slackDate(until)}` : untilDayOf(until);
-  return `Your absence from ${slackDate(from)} ${end} is cancelled.`;
+export function cancelledText(period: Period): string {
+  const { until, endsMidDay } = period;
+  if (until === NEVER) return `Your absence from ${startText(period)} is cancelled.`;
+  const end = endsMidDay ? `until ${slackDate(until)}` : untilLastDay(period);
+  return `Your absence from ${startText(period)} ${end} is cancelled.`;
 }
 
 /** Says whether the person is away now, in mrkdwn. */
@@ -46,23 +49,22 @@ export function availabilityText(rules: readonly DelegationRule[], at: Instant, 
   const away = `${state}${returnText(periodOf(absence, rules))}`;
   const delegation = runningDelegation(rules, at);
   if (delegation === undefined) return away;
-  const ends = delegation.until < absence.until ? ` ${untilDayOf(delegation.until)}` : '';
+  const ends = delegation.until < absence.until ? ` ${untilLastDay(delegation)}` : '';
   return `${away} ${delegatesText(delegation, people)}${ends}.`;
 }
 
 /** Describes a planned absence, or a delegation limited to certain definitions, in mrkdwn. */
 export function ruleText(rule: DelegationRule, at: Instant, people: People): string {
-  const { from, until, to, definitions } = rule;
+  const { from, to, definitions } = rule;
   if (definitions === 'all') {
     const delegates = to.length === 0 ? '' : ` ${delegatesText(rule, people)}.`;
     return `${plannedText(rule)}${delegates}`;
   }
   const kinds = plural(definitions.length, '# kind of approval', '# kinds of approval');
-  return `${delegatesText(rule, people)} on ${kinds} ${from > at ? `from ${slackDate(from)} ` : ''}${untilDayOf(until)}.`;
+  return `${delegatesText(rule, people)} on ${kinds} ${from > at ? `from ${startText(rule)} ` : ''}${untilLastDay(rule)}.`;
 }
 
-export const plannedText = (period: Period): string =>
-  `You’ll be away from ${slackDate(period.from)}.${returnText(period)}`;
+export const plannedText = (period: Period): string => `You’ll be away from ${startText(period)}.${returnText(period)}`;
 
 /** Describes the next absence that hasn't begun. Empty if there is none. */
 export function nextAbsenceText(rules: readonly DelegationRule[], at: Instant): string {
@@ -73,12 +75,22 @@ export function nextAbsenceText(rules: readonly DelegationRule[], at: Instant): 
 /** An absence can span several rules. The one that ends it says whether the person returns during a day. */
 const periodOf = (absence: Absence, rules: readonly DelegationRule[]): Period => ({
   ...absence,
+  ...endOfAbsence(absence, rules),
   endsMidDay: rules.find(({ until }) => until === absence.until)?.endsMidDay,
 });
 
-function returnText({ until, endsMidDay }: Period): string {
+// Slack shows a date in the zone of the reader's device, so a day whose zone is known is written out.
+
+const startText = ({ from, timeZone }: Period): string =>
+  timeZone !== undefined && timeOfDay(timeZone, from) === '00:00' ? formatDayIn(from, timeZone) : slackDate(from);
+
+export const untilLastDay = ({ until, timeZone }: Period): string =>
+  timeZone === undefined ? untilDayOf(until) : `until the end of ${formatDayIn(until - 1, timeZone)}`;
+
+function returnText({ until, endsMidDay, timeZone }: Period): string {
   if (until === NEVER) return '';
-  return endsMidDay ? ` Back: ${slackDate(until)}.` : ` First day back: ${dayStartingAt(until)}.`;
+  if (endsMidDay) return ` Back: ${slackDate(until)}.`;
+  return ` First day back: ${timeZone === undefined ? dayStartingAt(until) : formatDayIn(until, timeZone)}.`;
 }
 
 function delegatesText({ to: delegates }: DelegationRule, people: People): string {

@@ -1,6 +1,7 @@
 import { APP_COMMAND, APP_NAME } from '../../../base/app-names';
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import type { Result } from '../../../base/shared/result';
+import { firstKnownZone } from '../../../base/time/instant';
 import type { PeriodProblem } from '../../../base/time/typed-period';
 import { isPlanned, plannedRules, runningDelegation } from '../../../site/people/core/absence';
 import type { DelegationRule } from '../../../site/people/core/delegation';
@@ -115,7 +116,8 @@ export function createAwayCommands(deps: Deps): AwayCommands {
       if (!account.ok) return delegationRefused(account.error);
       const period = readTypedPeriod(typed, timeZone, clock.now());
       if (!period.ok) return questionFor(period.error, suggestPeriods(typed, timeZone, clock.now()));
-      const { until, ...options } = period.value;
+      const absence = { ...period.value, timeZone: firstKnownZone(timeZone) };
+      const { until, ...options } = absence;
       const saved = await delegations.setAway(account.value, until, account.value, options);
       if (!saved.ok) {
         const hasTooManyRules = saved.error.type === 'faults' && saved.error.faults[0]?.field === 'rules';
@@ -124,7 +126,7 @@ export function createAwayCommands(deps: Deps): AwayCommands {
       await followUp({ type: 'delegations', whose: account.value });
       const { from } = options;
       if (from === undefined) return loadAwayText(deps, sender.team, account.value);
-      return `${plannedText({ ...period.value, from })} ${howToCancel(from, timeZone)}`;
+      return `${plannedText({ ...absence, from })} ${howToCancel(from, timeZone)}`;
     },
 
     async setBack(sender) {

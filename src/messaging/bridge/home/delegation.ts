@@ -11,20 +11,18 @@ import {
 } from '../../../base/shared/brand';
 import { list } from '../../../base/shared/format';
 import { err, ok, type Result } from '../../../base/shared/result';
-import { addDays, dateFormatterFor } from '../../../base/time/dates';
 import { firstKnownZone } from '../../../base/time/instant';
-import { loadWallClock } from '../../../base/time/wall-clock';
-import { type Absence, currentAbsence, runningDelegation } from '../../../site/people/core/absence';
+import { resolveDays, type ZonedAbsence } from '../../../site/people/absence-days';
+import { currentAbsence, runningDelegation } from '../../../site/people/core/absence';
 import type { DelegationRule } from '../../../site/people/core/delegation';
 import type { People } from '../../../site/people/core/model';
 import type { DelegationRefusal, Delegations } from '../../../site/people/delegations';
-import { untilDayOf } from '../../blocks/elements';
 import type { Senders } from '../clicks/senders';
 import type { FollowUp } from '../requests/enqueue';
 import type { FormSubmission } from '../requests/parse';
 import type { FormFaults } from '../views';
-import { type AwayEntries, awayForm, awayFormFaults, daysOf, PERSON, readAwayForm } from './away-form';
-import { availabilityText, plannedText } from './away-words';
+import { type AwayEntries, awayForm, awayFormFaults, PERSON, readAwayForm } from './away-form';
+import { availabilityText, plannedText, untilLastDay } from './away-words';
 
 /** Fills in and saves the form for an absence. It is stored by the same call as the form under My settings. */
 
@@ -72,7 +70,7 @@ export async function saveDelegation(
   if (!chosen.ok) return chosen;
 
   const to = [...new Set([...chosen.value, ...(saved?.to.filter(entries.keeps) ?? [])])];
-  const period = await resolvePeriod(entries, saved, timeZone, clock.now());
+  const period = await resolveDays(entries, timeZone, clock.now(), saved);
   // With the modal's ID, a submission that Slack delivers twice is stored once.
   const edit = { id: saved?.id, requestId: submission.viewId, ...period, definitions: 'all', to } as const;
   const stored = await delegations.save(account, edit, account, { isWholeAbsence: isChange });
@@ -88,10 +86,10 @@ export async function saveDelegation(
 const faultsOf = (refusal: DelegationRefusal, entries: AwayEntries, timeZone: string): FormFaults =>
   refusal.type === 'gone' ? { [PERSON]: GONE } : awayFormFaults(refusal.faults, entries, timeZone);
 
-function delegatedText(names: string, period: Absence, saved: DelegationRule | undefined, now: Instant): string {
+function delegatedText(names: string, period: ZonedAbsence, saved: DelegationRule | undefined, now: Instant): string {
   if (period.from > now) return `${plannedText(period)} ${names} can decide for you.`;
   const endsMidDay = saved?.endsMidDay && saved.until === period.until;
-  return `${names} can decide for you ${endsMidDay ? 'until you’re back' : untilDayOf(period.until)}.`;
+  return `${names} can decide for you ${endsMidDay ? 'until you’re back' : untilLastDay(period)}.`;
 }
 
 /** The reply to a person who has just become away. */
@@ -124,22 +122,6 @@ async function resolveDelegates(
   // An error is plain text, so it can't mention the person.
   const who = users.length === 1 ? 'this person' : `person ${index + 1} in this list`;
   return err({ [PERSON]: failed.error === 'still-looking' ? stillLookingText(who) : notKnownText(who) });
-}
-
-/** A day that wasn't changed keeps its saved time. A new absence whose first day is today starts now. */
-async function resolvePeriod(
-  { firstDay, lastDay }: AwayEntries,
-  saved: Absence | undefined,
-  timeZone: string,
-  now: Instant,
-): Promise<Absence> {
-  const wallClock = await loadWallClock();
-  const savedDays = saved && daysOf(saved, timeZone);
-  const until =
-    saved !== undefined && lastDay === savedDays?.lastDay ? saved.until : wallClock.endOfDate(timeZone, lastDay);
-  if (firstDay === undefined || firstDay === savedDays?.firstDay) return { from: saved?.from ?? now, until };
-  if (firstDay === dateFormatterFor(timeZone)(now)) return { from: now, until };
-  return { from: wallClock.endOfDate(timeZone, addDays(firstDay, -1)), until };
 }
 
 function delegateNames(users: readonly SlackUserId[], otherCount: number): string {

@@ -41,6 +41,15 @@ export function absencesIn(rules: readonly DelegationRule[]): readonly Absence[]
 export const absenceAt = (rules: readonly DelegationRule[], at: Instant): Absence | undefined =>
   absencesIn(rules).find(({ from, until }) => from <= at && at < until);
 
+/** When a person returns. Every reader sees the day that `until` has in `timeZone`. */
+export type AbsenceEnd = { readonly until: Instant; readonly timeZone?: string };
+
+/** An absence can span several rules. The one that ends it has the zone of the first day back. */
+export const endOfAbsence = ({ until }: Pick<Absence, 'until'>, rules: readonly DelegationRule[]): AbsenceEnd => ({
+  until,
+  timeZone: rules.find((rule) => isAbsence(rule) && rule.until === until)?.timeZone,
+});
+
 /** 23 hours, so that the short day when the clocks go forward still counts. */
 const WHOLE_DAY_MS = 23 * 3_600_000;
 
@@ -76,8 +85,11 @@ export function withCurrentAbsenceMerged(rules: readonly DelegationRule[], at: I
 }
 
 export function withLatestEnd(rule: DelegationRule, others: readonly DelegationRule[]): DelegationRule {
-  const { until, endsMidDay } = others.reduce((last, other) => (other.until > last.until ? other : last), rule);
-  return { ...rule, until, endsMidDay };
+  const { until, endsMidDay, timeZone } = others.reduce(
+    (last, other) => (other.until > last.until ? other : last),
+    rule,
+  );
+  return { ...rule, until, endsMidDay, timeZone };
 }
 
 /** The planned rules that begin at `from`, or else all rules of the next absence. Earliest first. */
@@ -153,5 +165,7 @@ function withCurrentAbsence(rules: readonly DelegationRule[], away: DelegationRu
   const coversAbsence = (rule: DelegationRule) => isActiveAbsence(rule, start) && rule.until === away.until;
   if (!shortened.some(coversAbsence)) return [...shortened, away];
   // A delegation already marks the person as away for the whole time, so no second rule is needed.
-  return shortened.map((rule) => (coversAbsence(rule) ? { ...rule, endsMidDay: away.endsMidDay } : rule));
+  return shortened.map((rule) =>
+    coversAbsence(rule) ? { ...rule, endsMidDay: away.endsMidDay, timeZone: away.timeZone } : rule,
+  );
 }

@@ -6,6 +6,8 @@ export type DelegationView = {
   id: string;
   from: number;
   until: number;
+  /** The zone in which its days are shown. */
+  timeZone?: string;
   /** Set for an absence with no end date. */
   isOpenEnded?: true;
   /** Set if a lead entered the absence, so it applies only in that lead's pools. */
@@ -22,10 +24,11 @@ export const toDelegationViews = (rules: readonly DelegationRule[], at: Instant)
   rules
     .filter(({ until }) => at < until)
     .sort((one, other) => one.from - other.from)
-    .map(({ id, person, from, until, definitions, to, pools, createdBy }) => ({
+    .map(({ id, person, from, until, timeZone, definitions, to, pools, createdBy }) => ({
       id,
       from,
       until,
+      timeZone,
       isOpenEnded: until === NEVER || undefined,
       isByLead: pools && true,
       enteredBy: createdBy === person ? undefined : createdBy,

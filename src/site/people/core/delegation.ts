@@ -21,6 +21,8 @@ export type DelegationRule = {
   readonly pools?: readonly string[];
   /** Set if the person named a time of day for their return. */
   readonly endsMidDay?: true;
+  /** The person's zone when the days were entered. Without it, each reader sees the days of their own zone. */
+  readonly timeZone?: string;
   /** The account that marked the person as back. */
   readonly endedBy?: AccountId;
   /**
@@ -30,8 +32,13 @@ export type DelegationRule = {
   readonly toldIn?: string;
 };
 
-/** `enteredBy` is the admin who named the delegate on the person's behalf. */
-export type Delegate = { readonly id: PersonId; readonly until: Instant; readonly enteredBy?: AccountId };
+/** `enteredBy` is the admin who named the delegate on the person's behalf. `timeZone` is that of their rule. */
+export type Delegate = {
+  readonly id: PersonId;
+  readonly until: Instant;
+  readonly enteredBy?: AccountId;
+  readonly timeZone?: string;
+};
 
 export type DelegationTerms = Pick<DelegationRule, 'from' | 'until' | 'definitions' | 'to'>;
 /** If `id` matches an existing rule, the draft replaces that rule. */
@@ -39,9 +46,15 @@ export type DelegationDraft = DelegationTerms & { readonly id?: string };
 
 /**
  * What a form sends. With the `id` of a rule, terms that are left out stay as they are. A new rule has all terms, and
- * is stored only once for one `requestId`.
+ * is stored only once for one `requestId`. Days, in the person's `timeZone`, take the place of `from` and `until`.
  */
-export type DelegationEdit = Partial<DelegationTerms> & { readonly id?: string; readonly requestId?: string };
+export type DelegationEdit = Partial<DelegationTerms> & {
+  readonly id?: string;
+  readonly requestId?: string;
+  readonly firstDay?: string;
+  readonly lastDay?: string;
+  readonly timeZone?: string;
+};
 
 /** The edit's terms, with the rule's in place of those that it leaves out. */
 export function applyEdit(
@@ -66,11 +79,12 @@ export function activeDelegates(
   { definition, at }: { definition: DefinitionId; at: Instant },
 ): readonly Delegate[] {
   const delegates = new Map<PersonId, Delegate>();
-  for (const { person, to, until, createdBy } of rules.filter((rule) => isActive(rule, definition, at))) {
+  for (const { person, to, until, createdBy, timeZone } of rules.filter((rule) => isActive(rule, definition, at))) {
     const origin = createdBy === person ? {} : { enteredBy: createdBy };
     for (const id of to) {
-      const latestEnd = Math.max(until, delegates.get(id)?.until ?? until);
-      delegates.set(id, { id, until: latestEnd, ...origin });
+      const known = delegates.get(id);
+      const latest = known !== undefined && known.until > until ? known : { until, timeZone };
+      delegates.set(id, { id, until: latest.until, ...origin, timeZone: latest.timeZone });
     }
   }
   return [...delegates.values()];
@@ -149,10 +163,14 @@ function checkAgainstOtherRules(draft: DelegationDraft, others: readonly Delegat
   // An absence without a delegate may overlap with a delegation, whichever is created first.
   const other = others.find((rule) => hasDelegate(rule) === hasDelegate(draft) && overlaps(rule, draft));
   if (other !== undefined) {
-    const { from, until } = other;
+    const { from, until, timeZone } = other;
     const field = from > draft.from ? 'until' : 'from';
     const isOpenEnded = until === NEVER || undefined;
-    faults.push({ field, problem: 'must not overlap with another absence', overlaps: { from, until, isOpenEnded } });
+    faults.push({
+      field,
+      problem: 'must not overlap with another absence',
+      overlaps: { from, until, isOpenEnded, timeZone },
+    });
   }
   return faults;
 }

@@ -1,6 +1,6 @@
 import type { ApproverView, DecisionView, StepView } from '../../../../src/app/contract';
 import { approvalTexts, stepTexts as texts } from '../texts/approval';
-import { formatDate, formatDay, formatDeadline, formatInstant, formatTime, isToday } from '../ui/dates';
+import { formatDate, formatDayIn, formatDeadline, formatInstant, formatTime, isToday } from '../ui/dates';
 import type { Badge, Tone } from '../ui/tone';
 
 export const isFinished = (state: StepView['state']): boolean =>
@@ -134,8 +134,8 @@ export function splitAtRunningGroup(
   return { before: groups.slice(0, first), shown: groups.slice(first, end), after };
 }
 
-export const awayText = ({ until }: NonNullable<ApproverView['away']>): string =>
-  texts.away(until === undefined ? undefined : formatDay(until));
+export const awayText = ({ until, timeZone }: NonNullable<ApproverView['away']>): string =>
+  texts.away(until === undefined ? undefined : formatDayIn(until, timeZone));
 
 /** Who can decide in place of an awaited approver. That no one can matters only while they are away. */
 export function delegateTexts(
@@ -143,5 +143,5 @@ export function delegateTexts(
   nameOf: (id: string) => string,
 ): readonly string[] {
   if (away && delegates.length === 0) return [texts.noDelegate(nameOf(id))];
-  return delegates.map((each) => texts.delegate(nameOf(each.id), formatDay(each.until - 1)));
+  return delegates.map((each) => texts.delegate(nameOf(each.id), formatDayIn(each.until - 1, each.timeZone)));
 }

@@ -98,7 +98,7 @@ function AssigneeField({ workItemId, ...field }: AssigneeProps): ReactElement {
     return found.filter(({ accountId }) => answer.value.some(({ id }) => id === accountId));
   }
 
-  const { isAvailable = true, backAt } = known.find(({ id }) => id === field.chosen?.accountId) ?? {};
+  const { isAvailable = true, backAt, timeZone } = known.find(({ id }) => id === field.chosen?.accountId) ?? {};
   return (
     <PersonPicker
       {...field}
@@ -107,7 +107,7 @@ function AssigneeField({ workItemId, ...field }: AssigneeProps): ReactElement {
       warning={
         isAvailable
           ? undefined
-          : texts.assignment.notAvailable(backAt === undefined ? undefined : formatDayOrInstant(backAt))
+          : texts.assignment.notAvailable(backAt === undefined ? undefined : formatDayOrInstant(backAt, timeZone))
       }
     />
   );

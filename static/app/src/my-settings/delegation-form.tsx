@@ -42,7 +42,7 @@ export function DelegationForm({ initial, definitions, close }: FormProps): Reac
   function send(event: FormEvent): void {
     event.preventDefault();
     setSent(true);
-    const input = toInput(draft, new Date(), initial);
+    const input = toInput(draft, initial);
     if (input !== undefined && INPUTS.every((each) => missing[each] === undefined)) {
       save.mutate(input, whenAccepted(close));
     }

@@ -1,26 +1,23 @@
 import type { Answer, DelegationView } from '../../../../src/app/contract';
 import type { Input } from '../api';
+import { localZone } from '../form/calendar-hours';
 import { changedMembers } from '../form/changed';
 import type { PeopleNames } from '../people/people';
 import { addressOf, isExternal, type ShownPerson } from '../people/person';
 import { delegationTexts as texts } from '../texts/my-settings';
-import { formatDay, formatDayOrInstant, formatInstant, isMidnight } from '../ui/dates';
-import { startOf, toDay } from '../ui/days';
+import { formatDayIn, formatDayOrInstant, formatInstant, isMidnight } from '../ui/dates';
+import { dayIn, startOf, toDay } from '../ui/days';
 import { refusalAt } from '../ui/refusals';
 
 export type DelegatedDefinition = { id: string; name: string };
 
-/** A delegation being edited. Days are `YYYY-MM-DD` in the viewer's time zone, and the last day is inclusive. */
+/** A delegation being edited. Days are `YYYY-MM-DD` in the absent person's time zone, and the last day is inclusive. */
 export type DelegationInput = {
   id?: string;
   /** Identifies a new delegation, so that saving it twice stores it once. */
   requestId?: string;
   firstDay: string;
   lastDay: string;
-  /** The exact start time of a saved delegation. It is kept unless the first day changes. */
-  from?: number;
-  /** The exact end time. It is kept unless the last day changes. */
-  until?: number;
   to: readonly ShownPerson[];
   definitions: 'all' | readonly DelegatedDefinition[];
 };
@@ -37,34 +34,33 @@ const PRESET_DAYS: Record<Preset, (now: Date) => number> = {
 export const lastDayOf = (preset: Preset, now: Date): string =>
   toDay(new Date(now.getFullYear(), now.getMonth(), now.getDate() + PRESET_DAYS[preset](now)));
 
-export const emptyDraft = (now: Date): DelegationInput => ({
-  requestId: crypto.randomUUID(),
-  firstDay: toDay(now),
-  lastDay: lastDayOf('week', now),
-  to: [],
-  definitions: 'all',
-});
+/** `timeZone` is the absent person's, if that isn't the viewer. */
+export function emptyDraft(now: Date, timeZone?: string): DelegationInput {
+  const firstDay = dayIn(now.getTime(), timeZone);
+  const lastDay = lastDayOf('week', new Date(`${firstDay}T12:00`));
+  return { requestId: crypto.randomUUID(), firstDay, lastDay, to: [], definitions: 'all' };
+}
 
 export const definitionName = (definitions: readonly DelegatedDefinition[], id: string): string =>
   definitions.find((definition) => definition.id === id)?.name ?? texts.goneDefinition;
 
-export function periodOf({ from, until, isOpenEnded }: Pick<DelegationView, 'from' | 'until' | 'isOpenEnded'>): string {
-  if (isOpenEnded) return texts.openEnded(formatDay(from));
-  return isMidnight(until)
-    ? texts.period(formatDay(from), formatDay(until - 1))
-    : texts.hours(formatDayOrInstant(from), formatInstant(until));
+type Period = Pick<DelegationView, 'from' | 'until' | 'timeZone' | 'isOpenEnded'>;
+
+export function periodOf({ from, until, timeZone, isOpenEnded }: Period): string {
+  if (isOpenEnded) return texts.openEnded(formatDayIn(from, timeZone));
+  return isMidnight(until, timeZone)
+    ? texts.period(formatDayIn(from, timeZone), formatDayIn(until - 1, timeZone))
+    : texts.hours(formatDayOrInstant(from, timeZone), formatInstant(until));
 }
 
 export const toDraft = (
-  { id, from, until, isOpenEnded, to, definitions }: DelegationView,
+  { id, from, until, timeZone, isOpenEnded, to, definitions }: DelegationView,
   people: Pick<PeopleNames, 'nameOf'>,
   known: readonly DelegatedDefinition[],
 ): DelegationInput => ({
   id,
-  firstDay: toDay(new Date(from)),
-  lastDay: isOpenEnded ? '' : toDay(new Date(until - 1)),
-  from,
-  until: isOpenEnded ? undefined : until,
+  firstDay: dayIn(from, timeZone),
+  lastDay: isOpenEnded ? '' : dayIn(until - 1, timeZone),
   to: to.map((accountId) => ({ accountId, name: people.nameOf(accountId) })),
   definitions:
     definitions === 'all' ? 'all' : definitions.map((each) => ({ id: each, name: definitionName(known, each) })),
@@ -85,30 +81,20 @@ export const missingInputErrors = ({ firstDay, lastDay, to, definitions }: Deleg
   definitions: definitions.length === 0 ? texts.missing.definitions : undefined,
 });
 
-/** A saved delegation sends only what was changed. Returns undefined if a day is missing. */
-export function toInput(
-  draft: DelegationInput,
-  now: Date,
-  opened?: DelegationInput,
-): Input<'delegations/save'> | undefined {
-  const { id, requestId } = draft;
-  const terms = toTerms(draft, now);
-  const savedTerms = id !== undefined && opened !== undefined ? toTerms(opened, now) : undefined;
-  return terms?.until === undefined ? undefined : { id, requestId, ...changedMembers(savedTerms, terms) };
+/**
+ * A saved delegation sends only what was changed. A new one starts now, unless its first day was changed. Returns
+ * undefined if a day is missing.
+ */
+export function toInput(draft: DelegationInput, opened: DelegationInput): Input<'delegations/save'> | undefined {
+  const { id, requestId, firstDay, lastDay } = draft;
+  if (startOf(firstDay) === undefined || startOf(lastDay) === undefined) return undefined;
+  const known = id === undefined ? { firstDay: opened.firstDay } : toTerms(opened);
+  return { id, requestId, timeZone: localZone(), ...changedMembers(known, toTerms(draft)) };
 }
 
-/** A delegation whose first day is today starts immediately. */
-function toTerms(draft: DelegationInput, now: Date) {
-  const { firstDay, lastDay, from, to, definitions } = draft;
-  const start = startOf(firstDay);
-  const isEndKept = draft.until !== undefined && toDay(new Date(draft.until - 1)) === lastDay;
-  const until = isEndKept ? draft.until : startOf(lastDay, 1);
-  if (start === undefined) return undefined;
-  const kept = from !== undefined && toDay(new Date(from)) === firstDay ? from : undefined;
-  return {
-    from: kept ?? (firstDay === toDay(now) ? now.getTime() : start),
-    until,
-    definitions: definitions === 'all' ? ('all' as const) : definitions.map((each) => each.id),
-    to: to.map(({ accountId }) => (isExternal(accountId) ? addressOf(accountId) : accountId)),
-  };
-}
+const toTerms = ({ firstDay, lastDay, to, definitions }: DelegationInput) => ({
+  firstDay,
+  lastDay,
+  definitions: definitions === 'all' ? ('all' as const) : definitions.map((each) => each.id),
+  to: to.map(({ accountId }) => (isExternal(accountId) ? addressOf(accountId) : accountId)),
+});

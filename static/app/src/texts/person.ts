@@ -199,6 +199,7 @@ export const personTexts = {
     remove: 'Remove',
     removeOf: (period: string): string => `Remove absence: ${period}`,
     dialog: (name: string): string => `${name}’s absence`,
+    zone: (who: string): string => `In ${who}’s time zone`,
     hint: (who: string): string => `${capitalized(who)} can still decide too. The audit log names you for this change.`,
   },
 

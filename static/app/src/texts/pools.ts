@@ -7,6 +7,7 @@ export const loadBarsTexts = {
   load: (open: number, capacity: number) => `${open} of ${capacity} open`,
   openInJira: (name: string) => `See ${name}’s open work in Jira`,
   away: (day: string) => `Away, back ${day}`,
+  offHours: (time: string) => `Off hours until ${time}`,
   share: (percent: number) => `${percent}% share`,
   statuses: {
     available: '',
@@ -92,6 +93,8 @@ export const poolFormTexts = {
 export const poolTexts = {
   what: 'the pool',
   anyTime: 'Works at any time',
+  ownHours: 'Everyone has their own hours',
+  hoursOfSome: (hours: string, some: number, all: number) => `${hours} for ${some} of ${all} members`,
   edit: 'Edit pool',
   editMember: 'Edit skills and capacity',
   refresh: 'Refresh members',
@@ -106,6 +109,7 @@ export const poolTexts = {
   setAway: 'Set as away',
   changeAway: 'Change first day back',
   firstDayBack: 'First day back',
+  dayHint: (name: string) => `In ${name}’s time zone`,
   awayFailed: 'Couldn’t save the absence',
   endAway: 'End absence',
   awayEnded: 'The absence has ended',

@@ -1,6 +1,7 @@
 // The date style of all pages: "Oct 12, 10:04 AM" with the viewer's clock, with the year only if it isn't this year.
 import { type ShownDeadline, wordDeadline } from '../../../../src/base/shared/steps/deadline-words';
 import { dateTexts } from '../texts/dates';
+import { dayIn } from './days';
 import { dateFormat } from './locale';
 
 export const DATE = { month: 'short', day: 'numeric' } as const;
@@ -56,7 +57,13 @@ export const formatDeadline = (deadline: ShownDeadline): string =>
     ownMoment: (at) => dateTexts.yourTime(momentText(at)),
   }).join('');
 
-export const isMidnight = (at: number): boolean => new Date(at).setHours(0, 0, 0, 0) === at;
+const formatUtcDay = withYearIfNeeded({ weekday: 'short', ...DATE, timeZone: 'UTC' });
 
-/** Omits the time if it is midnight. */
-export const formatDayOrInstant = (at: number): string => (isMidnight(at) ? formatDay(at) : formatInstant(at));
+/** "Mon, Oct 12" in another person's time zone. Without one, it is the viewer's day. */
+export const formatDayIn = (at: number, timeZone?: string): string => formatUtcDay(Date.parse(dayIn(at, timeZone)));
+
+export const isMidnight = (at: number, timeZone?: string): boolean => dayIn(at - 1, timeZone) !== dayIn(at, timeZone);
+
+/** A day that begins in `timeZone` is the same for every viewer. Any other moment is shown on the viewer's clock. */
+export const formatDayOrInstant = (at: number, timeZone?: string): string =>
+  isMidnight(at, timeZone) ? formatDayIn(at, timeZone) : formatInstant(at);

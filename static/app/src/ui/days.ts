@@ -3,6 +3,10 @@ export function toDay(date: Date): string {
   return `${date.getFullYear()}-${twoDigits(date.getMonth() + 1)}-${twoDigits(date.getDate())}`;
 }
 
+/** The day of an instant in a time zone, by default the viewer's. The Swedish locale writes it as `YYYY-MM-DD`. */
+export const dayIn = (at: number, timeZone?: string): string =>
+  new Intl.DateTimeFormat('sv-SE', { timeZone }).format(at);
+
 /** Returns midnight at the start of `day`, plus `daysLater` days. Returns undefined if `day` isn't `YYYY-MM-DD`. */
 export function startOf(day: string, daysLater = 0): number | undefined {
   const [, year, month, date] = /^(\d{4})-(\d{2})-(\d{2})$/.exec(day) ?? [];

@@ -3,6 +3,7 @@ import type { LeaveView } from '../../../../src/assignments/on-call/absence/cont
 import type { AcceptedWork, OpenWorkView } from '../../../../src/assignments/panel/contract';
 import type { PoolSummary } from '../../../../src/assignments/settings/contract';
 import { confirming } from '../../../support/confirming';
+import { utcDay } from '../../../support/spread-team';
 import { accepted, PEOPLE } from '../../../support/story';
 import { ROUTED_SPACES, type WideSite } from '../site';
 import type { Trial } from '../trial';
@@ -126,7 +127,7 @@ export const POOL_TRIALS: readonly Trial[] = [
       }
       expect(accepted(await inConfluence('absence/hand-over', 'ben', { poolId: pools[1] }))).toContain('25');
       accepted(await admin('person/remove-absence', { accountId: BEN, id }));
-      accepted(await admin('pools/set-away', { id: pools[1], person: BEN, until: from }));
+      accepted(await admin('pools/set-away', { id: pools[1], person: BEN, backOn: utcDay(from) }));
     },
   },
 ];

@@ -438,7 +438,14 @@ describe('delegating', () => {
 
     const until = Date.UTC(2026, 9, 20, 22);
     expect(answer).toEqual({ status: 200, body: '' });
-    const draft = { requestId: expect.any(String), from: NOW, until, definitions: 'all', to: [CLEO] };
+    const draft = {
+      requestId: expect.any(String),
+      from: NOW,
+      until,
+      timeZone: 'Europe/Berlin',
+      definitions: 'all',
+      to: [CLEO],
+    };
     expect(saved).toEqual([{ whose: BEN, draft, by: BEN }]);
     expect(did).not.toContain('delegations of ben changed');
     expect(tasks).toMatchObject([

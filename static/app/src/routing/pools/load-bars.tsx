@@ -7,7 +7,7 @@ import { PersonLine } from '../../people/person-line';
 import { loadBarsTexts as texts } from '../../texts/pools';
 import { teamLoadTexts } from '../../texts/team-load';
 import { describeRow, type Series } from '../../ui/column-chart';
-import { formatDayOrInstant } from '../../ui/dates';
+import { formatDayOrInstant, formatInstant, formatTime, isToday } from '../../ui/dates';
 import { Menu, type MenuItem } from '../../ui/menu';
 import styles from './load-bars.module.css';
 
@@ -104,9 +104,15 @@ function WorkLink({ member: { id, open, capacity }, name }: { member: MemberView
   );
 }
 
-const memberNotes = ({ isOnCall, status, backAt, sharePercent }: MemberView): readonly string[] =>
+const memberNotes = (member: MemberView): readonly string[] =>
   [
-    isOnCall ? texts.onCall : '',
-    backAt === undefined ? texts.statuses[status] : texts.away(formatDayOrInstant(backAt)),
-    sharePercent === 100 ? '' : texts.share(sharePercent),
+    member.isOnCall ? texts.onCall : '',
+    statusText(member),
+    member.sharePercent === 100 ? '' : texts.share(member.sharePercent),
   ].filter((note) => note !== '');
+
+function statusText({ status, backAt, timeZone }: MemberView): string {
+  if (backAt === undefined) return texts.statuses[status];
+  if (status === 'away') return texts.away(formatDayOrInstant(backAt, timeZone));
+  return texts.offHours(isToday(backAt) ? formatTime(backAt) : formatInstant(backAt));
+}

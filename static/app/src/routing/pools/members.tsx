@@ -6,7 +6,7 @@ import { to } from '../../frame/destinations';
 import { useNavigation } from '../../frame/navigation';
 import { poolTexts as texts } from '../../texts/pools';
 import { DateField } from '../../ui/date-field';
-import { startOf, toDay } from '../../ui/days';
+import { dayIn, startOf, toDay } from '../../ui/days';
 import { Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
 import type { MenuItem } from '../../ui/menu';
@@ -37,7 +37,7 @@ export function Members({ pool, progress, isJiraAdmin }: Props): ReactElement {
         label: mayEndAbsence ? texts.changeAway : texts.setAway,
         choose: () => open({ type: 'away', person, name }),
       },
-      mayEndAbsence === true && { label: texts.endAway, choose: () => setBack.mutate({ id, person, until: null }) },
+      mayEndAbsence === true && { label: texts.endAway, choose: () => setBack.mutate({ id, person, backOn: null }) },
       mayRemove && { label: texts.remove, choose: () => open({ type: 'remove', person, name }) },
     ];
   }
@@ -55,18 +55,21 @@ export function Members({ pool, progress, isJiraAdmin }: Props): ReactElement {
 type DialogProps = Member & { pool: PoolView; close: () => void };
 
 function AwayDialog({ pool: { id, members }, person, name, close }: DialogProps): ReactElement {
-  const tomorrow = new Date().setHours(24, 0, 0, 0);
-  const [day, setDay] = useState(toDay(new Date(members.find((each) => each.id === person)?.backAt ?? tomorrow)));
+  const { status, backAt, timeZone, mayEndAbsence } = members.find((each) => each.id === person) ?? {};
+  const savedDay = status === 'away' && backAt !== undefined ? dayIn(backAt, timeZone) : undefined;
+  const [day, setDay] = useState(savedDay ?? dayIn(new Date().setHours(24, 0, 0, 0)));
   const change = useChange('pools/set-away', { done: texts.isAway(name), outdates: POOL_READS });
-  const until = startOf(day);
+  const isReady = startOf(day) !== undefined;
   const send = (): void => {
-    if (until !== undefined) change.mutate({ id, person, until }, whenAccepted(close));
+    // Sending the same day again would move an absence that ends during it.
+    if (mayEndAbsence && day === savedDay) close();
+    else if (isReady) change.mutate({ id, person, backOn: day }, whenAccepted(close));
   };
   return (
     <FormDialog
       title={texts.awayTitle(name)}
       confirm={texts.setAway}
-      isReady={until !== undefined}
+      isReady={isReady}
       isSending={change.isPending}
       send={send}
       close={close}
@@ -75,12 +78,13 @@ function AwayDialog({ pool: { id, members }, person, name, close }: DialogProps)
       <DateField
         isRequired
         label={texts.firstDayBack}
-        min={toDay(new Date(tomorrow))}
-        error={refusalAt(change.data, 'until')}
+        hint={texts.dayHint(name)}
+        min={toDay(new Date())}
+        error={refusalAt(change.data, 'backOn')}
         value={day}
         onChange={(entered) => setDay(entered ?? '')}
       />
-      <Outcome change={change} what={texts.awayFailed} inputs={['until']} />
+      <Outcome change={change} what={texts.awayFailed} inputs={['backOn']} />
     </FormDialog>
   );
 }

@@ -59,11 +59,7 @@ function EditablePool({ pool, draft, isJiraAdmin }: EditableProps & Pick<Props, 
     outdates: [...POOL_READS, 'pools/check'],
   });
   const effects = refresh.data?.ok ? refresh.data.value.effects : [];
-  const facts = [
-    texts.ledBy(nameOf(lead)),
-    draft.hours === undefined ? texts.anyTime : describeHours(draft.hours),
-    draft.channel && `#${draft.channel.name}`,
-  ];
+  const facts = [texts.ledBy(nameOf(lead)), hoursText({ pool, draft }), draft.channel && `#${draft.channel.name}`];
   return (
     <>
       <HeadingActions>
@@ -88,6 +84,14 @@ function EditablePool({ pool, draft, isJiraAdmin }: EditableProps & Pick<Props, 
       {isArchiving ? <ArchiveDialog pool={pool} close={() => setArchiving(false)} /> : null}
     </>
   );
+}
+
+/** The pool's hours hold only for the members who have none of their own. */
+function hoursText({ pool: { size }, draft }: EditableProps): string {
+  const hours = draft.hours === undefined ? texts.anyTime : describeHours(draft.hours);
+  const withOwnHours = draft.people.filter((each) => each.hours !== undefined).length;
+  if (withOwnHours === 0) return hours;
+  return withOwnHours === size ? texts.ownHours : texts.hoursOfSome(hours, size - withOwnHours, size);
 }
 
 type DialogProps = { pool: PoolView; close: () => void };

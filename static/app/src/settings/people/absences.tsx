@@ -68,7 +68,7 @@ export function Absences({
                   <Button
                     spacing="compact"
                     aria-label={texts.editOf(periodOf(each))}
-                    onClick={() => edit(toDraft(each, people, []))}
+                    onClick={() => edit(toDraft({ ...each, timeZone: each.timeZone ?? person.timeZone }, people, []))}
                   >
                     {texts.edit}
                   </Button>
@@ -88,7 +88,7 @@ export function Absences({
         <Outcome change={remove} what={delegationTexts.removeFailed} />
         {isActive ? (
           <div>
-            <Button onClick={() => edit(emptyDraft(new Date()))}>{texts.add}</Button>
+            <Button onClick={() => edit(emptyDraft(new Date(), person.timeZone))}>{texts.add}</Button>
           </div>
         ) : null}
       </section>
@@ -110,7 +110,7 @@ export function AbsenceDialog({ person, initial, close }: DialogProps): ReactEle
 
   function send(): void {
     setSent(true);
-    const input = toInput(draft, new Date(), initial);
+    const input = toInput(draft, initial);
     if (input === undefined || missing.to !== undefined) return;
     save.mutate({ ...input, accountId: person.accountId }, whenAccepted(close));
   }
@@ -133,6 +133,7 @@ export function AbsenceDialog({ person, initial, close }: DialogProps): ReactEle
       <DateField
         label={delegationTexts.lastDay}
         error={errorAt('until')}
+        hint={person.timeZone && texts.zone(firstNameOf(person))}
         min={draft.firstDay}
         isRequired
         value={draft.lastDay}

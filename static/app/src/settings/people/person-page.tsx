@@ -87,7 +87,10 @@ function Person({ person, places, isReplacing }: PersonProps): ReactElement {
         <Menu
           name={name}
           items={[
-            status === 'active' && { label: texts.absences.add, choose: () => editAbsence(emptyDraft(new Date())) },
+            status === 'active' && {
+              label: texts.absences.add,
+              choose: () => editAbsence(emptyDraft(new Date(), person.timeZone)),
+            },
             status === 'active' &&
               slack.slack === undefined && { label: texts.slack.link, choose: () => setLinking(true) },
             { label: texts.allApprovals, choose: () => void open(to.allApprovals({ approver: accountId })) },
