@@ -66,14 +66,11 @@ it('says when each member is back, and leaves out hours that no member keeps', a
   await openFrom('Europe/Berlin', 'ada', `pools/${checkout.pool}`);
 
   await rowOf('Tom Okafor')
-    .getByText(/Off hours until .*6:00.PM/)
+    .getByText(/Off until .*6:00.PM/)
     .waitFor();
   await rowOf('Ines Moreau')
-    .getByText(/Off hours until Oct 13.*2:00.AM/)
+    .getByText(/Off until Oct 13.*2:00.AM/)
     .waitFor();
   await page.getByText('Everyone has their own hours').waitFor();
   expect(await page.getByText(/New.York/).count()).toBe(0);
-  await page.screenshot({ path: '/tmp/days/wide.png', clip: { x: 0, y: 0, width: 1500, height: 550 } });
-  await page.setViewportSize({ width: 400, height: 800 });
-  await page.screenshot({ path: '/tmp/days/narrow.png' }); //SHOT
 });

@@ -89,18 +89,18 @@ it('asks about a period with two readings and changes nothing, but plans a singl
 it('cancels exactly the absence whose reply gave the command, and names it', async () => {
   const story = await openStory();
   const starts = new Map([
-    ['from 20 oct until 22 oct', october(20)],
-    ['on 22 oct', october(22)],
-    ['from 23 oct 14:00 until 15:00', october(23, 14)],
-    ['from 23 oct 9:00 until 10:00', october(23, 9)],
+    ['from 20 oct until 22 oct', 'Tue, Oct 20'],
+    ['on 22 oct', 'Thu, Oct 22'],
+    ['from 23 oct 14:00 until 15:00', `<!date^${october(23, 14) / 1_000}^`],
+    ['from 23 oct 9:00 until 10:00', `<!date^${october(23, 9) / 1_000}^`],
   ]);
   await story.command('ben', 'away tomorrow');
-  const advice = new Map<number, string>();
+  const advice = new Map<string, string>();
   for (const [period, from] of starts)
     advice.set(from, /type `\/baton (.+)`/.exec(await story.command('ben', `away ${period}`))?.[1] ?? '');
 
   for (const [from, command] of advice)
-    expect(await story.command('ben', command)).toContain(`Your absence from <!date^${from / 1_000}^`);
+    expect(await story.command('ben', command)).toContain(`Your absence from ${from}`);
 
   for (const day of ['20 oct', 'soon'])
     expect(await story.command('ben', `away cancel ${day}`)).toMatch(/^Nothing was cancelled/);

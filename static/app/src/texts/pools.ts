@@ -7,7 +7,7 @@ export const loadBarsTexts = {
   load: (open: number, capacity: number) => `${open} of ${capacity} open`,
   openInJira: (name: string) => `See ${name}’s open work in Jira`,
   away: (day: string) => `Away, back ${day}`,
-  offHours: (time: string) => `Off hours until ${time}`,
+  offHours: (time: string) => `Off until ${time}`,
   share: (percent: number) => `${percent}% share`,
   statuses: {
     available: '',
