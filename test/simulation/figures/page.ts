@@ -88,6 +88,7 @@ function checkMember(member: MemberView, { work, pool, now }: Page): readonly st
     isOnCall: NO_FIGURE,
     status: NO_FIGURE,
     mayEndAbsence: NO_FIGURE,
+    timeZone: NO_FIGURE,
   });
 }
 
