@@ -1,9 +1,9 @@
-import type { DelegationRule } from '../../site/people/core/delegation';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { textKey } from '../../base/shared/names';
 import { loadWorkingTime } from '../../base/time/calendar';
 import { NEVER } from '../../base/time/instant';
 import { type Absence, absenceAt, appliesToPool, endOfAbsence } from '../../site/people/core/absence';
+import type { DelegationRule } from '../../site/people/core/delegation';
 import type { Team } from '../core/choose/team';
 import { availableAmong } from '../core/on-call/coverage';
 import type { StoredPool } from '../definition/pools';
@@ -80,7 +80,10 @@ export async function buildPoolView(
     if (status === 'off-shift') return { status, backAt: nextAtWork(team, id, absences.get(id)) };
     if (status !== 'away') return { status };
 
-    const end = returnFromAbsence(seesAllAbsences ? rules.filter((rule) => appliesToPool(rule, pool.id)) : leadsEntries, now);
+    const end = returnFromAbsence(
+      seesAllAbsences ? rules.filter((rule) => appliesToPool(rule, pool.id)) : leadsEntries,
+      now,
+    );
     const mayEnd = mayEndAnyAbsence || absenceByLead !== undefined || id === caller.accountId;
     return { status, ...end, mayEndAbsence: mayEnd || undefined };
   }
