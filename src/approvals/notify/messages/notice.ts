@@ -253,13 +253,11 @@ const MAX_ABSENCES = 5;
 export function unavailable(source: MessageSource): ApprovalMessage {
   const { approval, row } = source;
   const absences = unavailableIn(approval, row);
-  const lines = absences
-    .slice(0, MAX_ABSENCES)
-    .map(({ id: person, until: at, timeZone }) =>
-      at === NEVER
-        ? phrase`${{ person }}: Not available.`
-        : phrase`${{ person }}: Not available, back on ${{ at, slackFormat: '{date_short}', day: timeZone && calendarDay(at, timeZone) }}.`,
-    );
+  const lines = absences.slice(0, MAX_ABSENCES).map(({ id: person, until: at, timeZone }) => {
+    if (at === NEVER) return phrase`${{ person }}: Not available.`;
+    const day = timeZone === undefined ? { at, slackFormat: '{date_short}' } : calendarDay(at, timeZone);
+    return phrase`${{ person }}: Not available, back on ${day}.`;
+  });
   const step = approval.steps[row.step];
   const delegateLines = step?.status === 'open' ? delegatesWithoutAccessIn(approval, step, absences) : [];
   // The names begin a sentence, so the reader is named too, instead of being called "you".
