@@ -9,6 +9,9 @@ const HANDLES = ['ada', 'ben', 'cleo', 'dev', 'eve', 'finn', 'gail', 'hugo'];
 /** On some days, an approval is requested from all these people at once. */
 export const CROWD: readonly string[] = Array.from({ length: 64 }, (_, n) => `hand${String(n + 1).padStart(2, '0')}`);
 const KNOWN = [...HANDLES, ...CROWD];
+export const ZONES = ['Europe/Berlin', 'America/Los_Angeles', 'Asia/Tokyo'] as const;
+/** People live in the zones by turns: Ada in Berlin, Ben in Los Angeles, Cleo in Tokyo. Both their profiles say so. */
+export const zoneOf = (handle: string): string => ZONES[KNOWN.indexOf(handle) % ZONES.length] ?? 'UTC';
 /** Two people are only in the second workspace, and two are in both. */
 const MEMBERS: Readonly<Record<string, readonly string[]>> = {
   [TEAM]: [...HANDLES.filter((handle) => handle !== 'dev' && handle !== 'gail'), ...CROWD],
@@ -93,12 +96,14 @@ const person = (handle: string): Person => ({
   email: emailOf(handle),
   admin: isAdmin(handle),
   active: true,
+  timeZone: zoneOf(handle),
 });
 
 const member = (handle: string, team: string) => ({
   userId: slackOf(handle, team),
   name: person(handle).name,
   email: emailOf(handle),
+  tz: zoneOf(handle),
   ...(isAdmin(handle) ? { admin: true } : {}),
 });
 

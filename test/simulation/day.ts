@@ -106,6 +106,16 @@ export async function playDay(
   stage: Stage,
   { mayRestart, scenario, ...emphasis }: Emphasis & { mayRestart: boolean },
 ): Promise<Day> {
+  const day = await openDay(stage, { mayRestart, isScenario: scenario !== undefined });
+  await (scenario === undefined ? playAtRandom(day, emphasis) : playScenario(day, scenario));
+  return day;
+}
+
+/** Sets up the site, and the logs of what people do and see. */
+export async function openDay(
+  stage: Stage,
+  { mayRestart, isScenario }: Pick<Day, 'mayRestart' | 'isScenario'>,
+): Promise<Day> {
   const site = await prepareSite(stage);
   const day: Day = {
     stage,
@@ -129,11 +139,10 @@ export async function playDay(
     mechanisms: createMechanismLog(),
     messages: await prepareMessages(stage),
     mayRestart,
-    isScenario: scenario !== undefined,
+    isScenario,
   };
   noteReaders(day.world, stage);
   followPools(day);
-  await (scenario === undefined ? playAtRandom(day, emphasis) : playScenario(day, scenario));
   return day;
 }
 

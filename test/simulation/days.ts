@@ -7,6 +7,7 @@ import { EDIT_KINDS } from './edit-tally';
 import { ENDING } from './ending/tally';
 import { judgeExistingDay } from './existing-day';
 import { judgeCalmDay } from './figures/calm-day';
+import { judgeWeek, WEEK_EVERY } from './hours/week';
 import { BURST_KINDS } from './message-tally';
 import { judgeObstacleDay, OBSTACLES_EVERY } from './obstacles/day';
 import { judgeOutageDay, OUTAGE_EVERY } from './outage/day';
@@ -23,6 +24,7 @@ import {
   START_KINDS,
   UNSEEN_KINDS,
   VALUE_KINDS,
+  WEEK_KINDS,
 } from './own-site-tally';
 import { judgeNights, NIGHTS_EVERY } from './paging/day';
 import { createDayRandom } from './random';
@@ -210,6 +212,7 @@ function testSeeds(seeds: readonly number[], tallyDays?: number): void {
       [OUTAGE_KINDS, judgeOutageDay, OUTAGE_EVERY, EXTRA_DAYS_BY_CHANCE],
       [OBSTACLE_KINDS, judgeObstacleDay, OBSTACLES_EVERY, EXTRA_DAYS_BY_CHANCE],
       [PAGING_KINDS, judgeNights, NIGHTS_EVERY, EXTRA_DAYS_BY_CHANCE],
+      [WEEK_KINDS, judgeWeek, WEEK_EVERY, EXTRA_DAYS_BY_CHANCE],
     ] as const) {
       const missing = () => missingIn(tallies, days, kinds);
       for (let more = 0; missing().length > 0 && more < most; more += 1) {
@@ -255,6 +258,9 @@ function testSeeds(seeds: readonly number[], tallyDays?: number): void {
   );
   it.for(seeds.filter((seed) => seed % CALM_EVERY === 0))('counts exactly on calm day %i', (seed) =>
     playOnOwnSite(judgeCalmDay, seed),
+  );
+  it.for(seeds.filter((seed) => seed % WEEK_EVERY === 0))('keeps each person’s hours in the week of day %i', (seed) =>
+    playOnOwnSite(judgeWeek, seed),
   );
   it.for(seeds)('keeps every promise on day %i', (seed) => play(seed, MISSING?.split(';')));
   if (tallyDays === undefined) return;

@@ -1,5 +1,13 @@
 import { AMOUNT, accountOf, FIELD, GROUPS, ROLE } from './cast';
-import type { Asks, Plan, PlannedDeadline, PlannedQuorum, PlannedStep, PlannedVote } from './plan';
+import {
+  type Asks,
+  deadlineZoneOf,
+  type Plan,
+  type PlannedDeadline,
+  type PlannedQuorum,
+  type PlannedStep,
+  type PlannedVote,
+} from './plan';
 
 export const labelOf = (plan: Plan) => `done-${plan.name.toLowerCase()}`;
 export const effectText = (plan: Plan, outcome: string) => `What follows from ${plan.name} being ${outcome}`;
@@ -8,10 +16,11 @@ export const effectText = (plan: Plan, outcome: string) => `What follows from ${
 export function toForm(plan: Plan): Record<string, unknown> {
   const { terms, label } = plan;
   const { undoMinutes, onChange, ignoreMinorEdits, validity, effects, officeHours, delivery } = terms;
+  const timeZone = deadlineZoneOf(plan);
   const told = (outcome: string) => ({ type: 'comment', text: effectText(plan, outcome) });
   return {
     name: plan.name,
-    steps: plan.steps.map(toStep),
+    steps: plan.steps.map((step) => toStep(step, timeZone)),
     ...(label === undefined ? {} : { startWhen: { op: 'is', fact: 'label', values: [label] } }),
     terms: {
       undoMinutes,
@@ -25,7 +34,7 @@ export function toForm(plan: Plan): Record<string, unknown> {
       },
       ...(validity === undefined ? {} : { validity }),
       ...(delivery === undefined ? {} : { delivery }),
-      ...(officeHours ? { calendar: { timeZone: 'Etc/UTC', hours: OFFICE, holidays: [] } } : {}),
+      ...(officeHours ? { calendar: { timeZone, hours: OFFICE, holidays: [] } } : {}),
       ...(effects
         ? {
             onApproved: [told('approved'), { type: 'add-label', label: labelOf(plan) }],
@@ -38,14 +47,17 @@ export function toForm(plan: Plan): Record<string, unknown> {
 
 const OFFICE = [1, 2, 3, 4, 5].map((day) => ({ day, from: '08:00', to: '18:00' }));
 
-function toStep({ asks, isChosen, quorum, vote, when, deadline, ...rest }: PlannedStep): Record<string, unknown> {
+function toStep(
+  { asks, isChosen, quorum, vote, when, deadline, ...rest }: PlannedStep,
+  timeZone: string,
+): Record<string, unknown> {
   return {
     ...rest,
     asks: isChosen ? { type: 'chosen' } : toAsks(asks),
     quorum: toQuorum(quorum),
     ...(vote === undefined ? {} : { vote: toVote(vote) }),
     ...(when === undefined ? {} : { when: when.condition }),
-    ...(deadline === undefined ? {} : { deadline: toDeadline(deadline) }),
+    ...(deadline === undefined ? {} : { deadline: toDeadline(deadline, timeZone) }),
   };
 }
 
@@ -77,7 +89,8 @@ const toQuorum = (quorum: PlannedQuorum): unknown =>
 const toVote = ({ moderator, ...vote }: PlannedVote): unknown =>
   moderator === undefined ? vote : { ...vote, moderator: accountOf(moderator) };
 
-const toDeadline = ({ escalate, ...deadline }: PlannedDeadline): unknown => ({
+const toDeadline = ({ escalate, ...deadline }: PlannedDeadline, timeZone: string): unknown => ({
   ...deadline,
+  timeZone: deadline.inWorkingDays ? timeZone : undefined,
   escalate: escalate.map(({ to, ...level }) => ({ ...level, to: accountOf(to) })),
 });

@@ -1,11 +1,14 @@
+import { it } from 'vitest';
+import { handlers } from '../support/handlers';
 import { chooseOwn } from './actions/mechanism';
 import { answerOnPanel, askQuestion, readAfterEdits } from './actions/outsiders';
 import { start } from './actions/panel';
 import { edit } from './actions/products';
 import { replay } from './actions/replay';
 import { OUTSIDERS } from './cast';
-import { forgetting, pretended, shownEverything, tampered } from './defects';
-import { testDefects } from './guarding';
+import { forgetting, misread, pretended, shownEverything, tampered } from './defects';
+import { expectCaught, testDefects } from './guarding';
+import { judgeWeek } from './hours/week';
 
 testDefects([
   {
@@ -67,3 +70,23 @@ testDefects([
     change: { calls: pretended(/chat\.update$/, /asked a question/) },
   },
 ]);
+
+const WEEKS = 1;
+
+it.for([
+  {
+    name: 'takes every reader to be in Berlin',
+    sign: /arrived outside working hours/,
+    calls: misread(/./, /America\/Los_Angeles|Asia\/Tokyo/g, 'Europe/Berlin'),
+  },
+  {
+    name: 'drops a reminder that has waited',
+    sign: /never arrived/,
+    calls: forgetting(
+      /"progress":\{"status":"pending"\}(?=.*"waitsFor":"quiet-hours")/g,
+      '"progress":{"status":"sent"}',
+    ),
+  },
+])('catches an app that $name', ({ sign, calls }) =>
+  expectCaught(sign, WEEKS, (seed) => judgeWeek(seed, tampered(handlers, calls))),
+);

@@ -126,3 +126,9 @@ export const PAGING_KINDS = [
   ['doubled task about an incident', 20],
   ['fault while an incident is paged', 10],
 ] as const;
+export const WEEK_KINDS = [
+  ['message that waited in a week without faults', 100],
+  ['message that waited while its reader’s clocks changed', 5],
+  ['reminder that a newer one replaced while it waited', 10],
+  ['reminder that couldn’t wait for working hours', 30],
+] as const;

@@ -1,4 +1,5 @@
-import type { Place } from './cast';
+import { type Place, zoneOf } from './cast';
+import type { WorkingHours } from './hours/local-time';
 
 /** The facts that conditions depend on, and whether the subject is done or archived. */
 export type Facts = {
@@ -30,6 +31,7 @@ export type PlannedDeadline = {
   readonly remindBeforeMinutes: readonly number[];
   readonly escalate: readonly { readonly afterMinutes: number; readonly to: string }[];
   readonly onExpiry: 'expire' | 'approve' | 'reject' | 'wait';
+  readonly inWorkingDays?: boolean;
 };
 export type Asks =
   | { readonly type: 'user' | 'external'; readonly people: readonly string[] }
@@ -93,6 +95,16 @@ export type Plan = {
     readonly delivery?: PlannedDelivery;
   };
 };
+
+/** The plan's calendar, working days, and due dates are all in its requester's zone. */
+export const deadlineZoneOf = ({ requester }: Plan): string => zoneOf(requester);
+
+/** The working hours of the plan's steps. A deadline that counts all hours names no zone. */
+export function hoursOf(plan: Plan): WorkingHours {
+  if (plan.terms.officeHours) return { zone: deadlineZoneOf(plan), from: 8, to: 18 };
+  const hasZone = plan.direct !== undefined || plan.steps.some(({ deadline }) => deadline?.inWorkingDays);
+  return { zone: hasZone ? deadlineZoneOf(plan) : 'UTC', from: 9, to: 17 };
+}
 
 export const keepsWaiting = (step: PlannedStep | undefined): boolean => step?.deadline?.onExpiry === 'wait';
 

@@ -99,7 +99,9 @@ const row = z.object({
     hidden: z.boolean().default(false),
     unanswered: z.boolean().default(false),
     mailRefused: z.string().optional(),
-    sent: z.object({ at: z.number(), text: z.array(z.unknown()) }).optional(),
+    waitsFor: z.string().optional(),
+    retries: z.number().default(0),
+    sent: z.object({ at: z.number(), attempts: z.number().optional(), text: z.array(z.unknown()) }).optional(),
     reported: z.object({ at: z.number(), held: z.array(z.string()).optional() }).optional(),
     replayed: z.object({ at: z.number() }).optional(),
     claim: z.unknown().optional(),
@@ -170,6 +172,10 @@ const isFailedAction = ({ kind, status }: StoredRow): boolean => kind === 'effec
 /** Whether the row has work due. Refused writes don't count, because Baton comes back to them for a month. */
 export const isDue = (row: StoredRow): boolean =>
   row.dueAt < NOT_DUE && !isPropertyAwaitingRetry(row) && !isFailedAction(row);
+
+/** Whether the row is held for its reader's hours. `hours/promises.ts` judges whether it may be, and until when. */
+export const waitsForReader = ({ status, waitsFor, claim }: StoredRow): boolean =>
+  status === 'pending' && waitsFor === 'quiet-hours' && claim === undefined;
 
 export const outdates = ({ type, meaning, steps }: StoredEntry['event']): boolean =>
   (type === 'content.changed' && meaning === 'mark') ||

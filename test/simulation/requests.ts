@@ -1,5 +1,6 @@
 import { accountOf, PEOPLE } from './cast';
-import type { Plan, PlannedDeadline, PlannedStep } from './plan';
+import { localDateOf } from './hours/local-time';
+import { deadlineZoneOf, type Plan, type PlannedDeadline, type PlannedStep } from './plan';
 import { createDayRandom, type Random } from './random';
 
 /** Approvals whose people the requester chooses: direct requests, and steps of a definition. */
@@ -28,10 +29,10 @@ function canBeChosen({ asks, quorum, exclude }: PlannedStep, { requester }: Plan
   return asks.type === 'user' && !asks.people.includes(requester) && !namesPeople && exclude.length === 0;
 }
 
-function toDirect({ place, requester }: Plan, random: Random): Plan {
+export function toDirect({ place, requester }: Plan, random: Random, fixedDays?: number): Plan {
   const colleagues = PEOPLE.filter((handle) => handle !== requester);
   const people = random.some(colleagues, random.pick([1, 2, 2, 3]));
-  const dueInDays = random.chance(0.75) ? random.pick([0, 0, 1]) : undefined;
+  const dueInDays = fixedDays ?? (random.chance(0.75) ? random.pick([0, 0, 1]) : undefined);
   const step: PlannedStep = {
     name: 'Approval',
     together: false,
@@ -75,7 +76,8 @@ export function isEmailAbout(plan: string, text: string, plans: readonly Plan[])
 export const hasChosenPeople = ({ steps }: Plan): boolean => steps.some(({ isChosen }) => isChosen);
 
 /** What the requester enters in the form. Two direct requests can stand side by side, each under its own ID. */
-export function formOf({ steps, note, direct, requestId }: Plan, random: Random, now: number): object {
+export function formOf(plan: Plan, random: Random, now: number): object {
+  const { steps, note, direct, requestId } = plan;
   const chosen = steps.flatMap(({ asks, isChosen }, step) =>
     isChosen && asks.type === 'user' ? [{ step, people: asks.people.map(accountOf) }] : [],
   );
@@ -86,6 +88,12 @@ export function formOf({ steps, note, direct, requestId }: Plan, random: Random,
     ...form,
     requestId: `${requestId}-${random.int(1, 2)}`,
     mustApprove: steps[0]?.quorum.type === 'any' ? 'anyone' : 'everyone',
-    dueOn: dueInDays === undefined ? undefined : new Date(now + dueInDays * DAY_MS).toISOString().slice(0, 10),
+    ...(dueInDays === undefined ? {} : dueDateIn(dueInDays, plan, now)),
   };
+}
+
+/** A date that is some days from now, as a form sends it. */
+export function dueDateIn(days: number, plan: Plan, now: number): { dueOn: string; timeZone: string } {
+  const timeZone = deadlineZoneOf(plan);
+  return { dueOn: localDateOf(timeZone, now + days * DAY_MS), timeZone };
 }

@@ -102,6 +102,9 @@ export type StageOptions = {
   readonly app?: SandboxOptions['app'];
   /** Changes each definition of the day. */
   readonly replan?: (plan: Plan) => Plan;
+  /** Replaces the definitions that the seed would choose. */
+  readonly plans?: readonly Plan[];
+  readonly startAt?: number;
 };
 
 /** The share of days on which many people are asked at once. */
@@ -131,6 +134,8 @@ function plansOf(
 export async function openStage({
   seed,
   replan = (plan) => plan,
+  plans: fixedPlans,
+  startAt = START,
   exhaustsQuota = false,
   stressesMessages = false,
   stressesSeries = false,
@@ -152,7 +157,7 @@ export async function openStage({
     // The promises look at a subject again and again while the clock stands still, which would look like a crowd.
     processes: Number.POSITIVE_INFINITY,
     seed,
-    startAt: START + quota.startOffsetMs,
+    startAt: startAt + quota.startOffsetMs,
     clock: 'manual',
     world: createWorld({ crowd, hasSpaceAdmins: stressesSpaces }),
     turnstile: scheduler.turnstile,
@@ -238,7 +243,9 @@ export async function openStage({
     ...(stressesEdits ? [withEditedPage] : []),
     ...(stressesSilence ? [withSilentSteps] : []),
   ];
-  const plans = changes.reduce((all, change) => change(all, seed), plansOf(seed, random, { crowd, stressesMessages }));
+  const plans =
+    fixedPlans ??
+    changes.reduce((all, change) => change(all, seed), plansOf(seed, random, { crowd, stressesMessages }));
   return {
     seed,
     stressesMessages,

@@ -3,6 +3,7 @@ import { isInDialog, type SentClick } from './clicking';
 import type { Day } from './day-log';
 import { EDIT_KINDS } from './edit-tally';
 import { ENDING_KINDS } from './ending/tally';
+import { HOURS_KINDS } from './hours/promises';
 import { acceptedTexts, isApplied, storedClicks } from './invariants/answered';
 import { commandsOn } from './invariants/commands';
 import { hasLabel } from './invariants/current';
@@ -24,6 +25,7 @@ import {
   START_KINDS,
   UNSEEN_KINDS,
   VALUE_KINDS,
+  WEEK_KINDS,
 } from './own-site-tally';
 import type { Facts } from './plan';
 import type { Poll } from './polling';
@@ -354,6 +356,7 @@ const LATER_KINDS: readonly Kind[] = [
   ['overdue step', 3, (evidence) => eventsOf(evidence, 'step.overdue').length],
   ['requester told of an overdue step', 2, (evidence) => eventsOf(evidence, 'step.reminders-ended').length],
   ['closed account', 6, ({ day }) => day.world.closing.size],
+  ...HOURS_KINDS,
 ];
 /** The share of days that are followed by a month. The minimums of its kinds are per hundred such days. */
 export const WITH_MONTH = 1 / 3;
@@ -380,6 +383,7 @@ const ALL: readonly Minimum[] = [
   ...OUTAGE_KINDS,
   ...OBSTACLE_KINDS,
   ...PAGING_KINDS,
+  ...WEEK_KINDS,
 ];
 
 /** How often each kind happened, by name. */

@@ -4,6 +4,8 @@ import { type Emphasis, playDay } from './day';
 import { type Day, latestPolls } from './day-log';
 import { playEnding } from './ending/ending';
 import { tryGate } from './gate';
+import { hoursPromises, waitingPromises } from './hours/promises';
+import { passWaits } from './hours/waiting';
 import { invariantPromises } from './invariants/invariants';
 import { createRecordCheck } from './legal-records';
 import { listPromises, orderPromises } from './oversight/promises/lists';
@@ -45,7 +47,7 @@ import { titlesOnlyPromises } from './promises/titles-only';
 import { topicPromises } from './promises/topics';
 import { verdictPromises } from './promises/verdicts';
 import { webhookPromises } from './promises/webhooks';
-import { isDue, type Records, recordsIn } from './records';
+import { isDue, type Records, recordsIn, waitsForReader } from './records';
 import { repeatably } from './repeatable';
 import { withWorkEnding } from './routing/ending';
 import { addWorkToStory, gatherWork, isRepeatedQuestion, type WorkEvidence } from './routing/evidence';
@@ -167,6 +169,7 @@ async function playAndCheck(
       !isCutOff(day, each) &&
       clickerOf(each, evidence) !== undefined,
   );
+  const ofHours = [...hoursPromises(evidence), ...waitingPromises(evidence)];
   for (const plan of stage.plans) await tryGate(day, plan);
   const broken = [
     ...(await invariantPromises(day)),
@@ -183,6 +186,7 @@ async function playAndCheck(
     ...refusalPromises(evidence),
     ...(await connectionPromises(evidence)),
     ...noticePromises(evidence, new Set((await failedIn(day, 'notifications/search')).flat())),
+    ...ofHours,
     ...topicPromises(evidence, restedAt),
     ...donePromises(evidence),
     ...editedPagePromises(evidence),
@@ -221,6 +225,8 @@ async function playAndCheck(
   const tally = new Map([...tallyOf(evidence), ...ending.tally]);
   if (!playsMonth) return withWorkEnding(day, waitUntilIdle, { broken: [...new Set(broken)], tally });
   const monthFrom = stage.now();
+  await passWaits(stage);
+  const afterWaits = hoursPromises(gather(day));
   const month = await passRetention(day);
   // By now, every deadline has passed, and every approval with a validity period has lapsed.
   for (const plan of stage.plans.filter(({ terms }) => terms.validity)) await tryGate(day, plan);
@@ -228,7 +234,9 @@ async function playAndCheck(
   if (hasApprovedSince(day, monthFrom)) afterMonth.push(...(await verdictsAtRest(day)));
   const overdue = await passOverdueDays(day);
   const later = [
+    ...afterWaits,
     ...afterMonth,
+    ...hoursPromises(overdue),
     ...overduePromises(overdue),
     ...donePromises(overdue),
     ...headingPromises(overdue),
@@ -318,7 +326,8 @@ async function waitUntilIdle({ stage, routing }: Day): Promise<boolean> {
   const until = stage.now() + HOURS_MS;
   // This parses the whole store, so it is called only when the answer matters.
   const hasWorkLeft = (): boolean =>
-    hasPendingWork(recordsIn(sandbox)) || (routing.pools.length > 0 && workRecordsIn(sandbox).unfinished.length > 0);
+    hasPendingWork(recordsIn(sandbox), stage.now()) ||
+    (routing.pools.length > 0 && workRecordsIn(sandbox).unfinished.length > 0);
   for (let n = 0; n < MAX_STEPS && stage.now() < until; n += 1) {
     const { waiting, nextDueAt = stage.now() + STEP_MS } = await sandbox.drain();
     if (waiting === 0 && !hasWorkLeft()) return true;
@@ -359,8 +368,9 @@ async function watchWork(day: Day, watch: Watch, isEnough: (broken: readonly str
   }
 }
 
-const hasPendingWork = ({ approvals, rows }: Records) =>
-  approvals.some(({ owedSince }) => owedSince > 0) || rows.some(isDue);
+const hasPendingWork = ({ approvals, rows }: Records, now: number) =>
+  approvals.some(({ owedSince }) => owedSince > 0) ||
+  rows.some((row) => isDue(row) && !(waitsForReader(row) && row.dueAt > now));
 
 /** Clicks on messages that Slack never confirmed posting, so that the app discovers them. */
 async function clickUnknown(day: Day, evidence: Evidence): Promise<void> {

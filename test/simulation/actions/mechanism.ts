@@ -1,3 +1,5 @@
+import { zoneOf } from '../cast';
+import type { Day } from '../day-log';
 import { present } from '../happening';
 import { MECHANISMS, type Mechanism } from '../mechanism-log';
 import { call } from '../panel';
@@ -18,15 +20,24 @@ export const chooseForSite: Action = {
   },
 };
 
+/** A pool without hours takes its days from its lead's settings, and the figures' promise knows only fixed days. */
+const choosersOn = (day: Day): readonly string[] =>
+  present(day).filter((handle) => !day.routing.pools.some(({ lead, hours }) => lead === handle && !hours));
+
 export const chooseOwn: Action = {
   weight: 5,
   isFree: true,
   isPossible: () => true,
   async run(day) {
     const { stage, mechanisms } = day;
-    const [handle, mechanism] = [stage.random.pick(present(day)), stage.random.pick(MECHANISMS)];
+    const [handle, mechanism] = [stage.random.pick(choosersOn(day)), stage.random.pick(MECHANISMS)];
     const words = `${handle} chooses ${mechanism}`;
-    const question = { words, handle, functionKey: 'own-mechanism/save', payload: { mechanism, timeZone: 'UTC' } };
+    const question = {
+      words,
+      handle,
+      functionKey: 'own-mechanism/save',
+      payload: { mechanism, timeZone: zoneOf(handle) },
+    };
     if (!(await isSaved(day, words, () => call(stage, question)))) return;
     const before = mechanisms.at(stage.now());
     const own = { ...before.own, [handle]: mechanism === before.usual ? undefined : mechanism };

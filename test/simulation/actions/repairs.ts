@@ -1,9 +1,8 @@
 import { accountOf, PEOPLE } from '../cast';
 import type { Day } from '../day-log';
 import { actOnPanel, openSeats } from '../deciding';
+import { dueDateIn } from '../requests';
 import type { Action } from './action';
-
-const DAY_MS = 86_400_000;
 
 /** Usually a Jira admin. No one else may repair a definition's approval. */
 const repairerOf = ({ stage: { random, now }, world }: Day, requester: string): string =>
@@ -28,8 +27,7 @@ export const extendDueDate: Action = {
   async run(day) {
     const { random, now } = day.stage;
     const { known } = random.pick(withDeadline(day));
-    const dueOn = new Date(now() + random.int(0, 2) * DAY_MS).toISOString().slice(0, 10);
-    const action = { type: 'move-due-date', dueOn, timeZone: 'UTC' };
+    const action = { type: 'move-due-date', ...dueDateIn(random.int(0, 2), known.plan, now()) };
     await actOnPanel(day, known, repairerOf(day, known.poll.requester), action);
   },
 };

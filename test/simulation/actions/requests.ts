@@ -1,9 +1,8 @@
 import { accountOf, PEOPLE } from '../cast';
 import { type Day, latestPolls } from '../day-log';
 import { actOnPanel, awaitedIn } from '../deciding';
+import { dueDateIn } from '../requests';
 import type { Action } from './action';
-
-const DAY_MS = 86_400_000;
 
 const openDirect = (day: Day) =>
   latestPolls(day).filter(({ plan, poll }) => plan.direct !== undefined && awaitedIn(poll).length > 0);
@@ -17,12 +16,12 @@ export const changeDirectRequest: Action = {
     const each = random.pick(openDirect(day));
     const listed = accountOf(random.pick(each.poll.steps[0]?.approvers ?? []).id);
     const other = accountOf(random.pick(PEOPLE));
-    const dueOn = new Date(now() + random.int(1, 3) * DAY_MS).toISOString().slice(0, 10);
+    const due = dueDateIn(random.int(1, 3), each.plan, now());
     const action = random.pick([
       { type: 'add-approver', step: 0, who: other, reason: 'Knows it well' },
       { type: 'reassign', step: 0, from: listed, to: other, reason: 'Knows it well' },
       { type: 'remove-approver', step: 0, who: listed },
-      ...(each.plan.direct?.dueInDays === undefined ? [] : [{ type: 'move-due-date', dueOn, timeZone: 'UTC' }]),
+      ...(each.plan.direct?.dueInDays === undefined ? [] : [{ type: 'move-due-date', ...due }]),
     ]);
     await actOnPanel(day, each, random.chance(0.85) ? each.poll.requester : random.pick(PEOPLE), action);
   },

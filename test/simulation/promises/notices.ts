@@ -1,5 +1,5 @@
 import { accountOf, handleOf, OUTSIDERS } from '../cast';
-import { isDue, type StoredApprover, type StoredRow, type StoredStep } from '../records';
+import { isDue, type StoredApprover, type StoredRow, type StoredStep, waitsForReader } from '../records';
 import { isEmailAbout } from '../requests';
 import { LIST_TITLE } from '../seen-lists';
 import { straysAmong } from '../strays';
@@ -12,8 +12,9 @@ const AT_REST = ['sent', 'updated', 'fallen-back', 'suppressed', 'dead'];
 /** Each person gets each request and notice once, and its row records how it was delivered. */
 export function noticePromises(evidence: Evidence, shown: ReadonlySet<string>): string[] {
   const { records, cases } = evidence;
-  const restless = records.rows.filter(({ status, claim }) => !AT_REST.includes(status) || claim !== undefined);
-  const listed = records.rows.filter(isDue);
+  const notWaiting = records.rows.filter((row) => !waitsForReader(row));
+  const restless = notWaiting.filter(({ status, claim }) => !AT_REST.includes(status) || claim !== undefined);
+  const listed = notWaiting.filter(isDue);
   // A message that is in Slack has arrived, even if its update has failed.
   const undelivered = records.rows.filter(
     ({ status, slack, list }) => status === 'dead' && !(slack?.posted ?? list?.posted),

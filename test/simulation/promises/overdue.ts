@@ -1,8 +1,9 @@
 import { z } from 'zod';
 import { handleOf } from '../cast';
 import type { Day } from '../day-log';
+import { isAtWork, localDateOf, localTimeOf } from '../hours/local-time';
 import { returnsOf } from '../outside';
-import { keepsWaiting } from '../plan';
+import { hoursOf, keepsWaiting } from '../plan';
 import { asksCrowd } from '../plans';
 import type { StoredEntry } from '../records';
 import { brokenOf } from '../routing/evidence';
@@ -15,8 +16,10 @@ const REMINDERS = 5;
 const CATCH_UP_MS = 5 * 60_000;
 /** Enough for six working days and two weekends. */
 const DAYS = 10;
-/** Baton gets to run once at night and twice during working hours. */
-const HOURS_OF_DAY = [2, 10, 15];
+/** At these hours in UTC, Baton gets to run during each zone's working hours, and during its night. */
+const HOURS_OF_DAY = [2, 10, 15, 19];
+/** A reminder waits a minute for others to form a list with. */
+const LIST_MS = 2 * 60_000;
 
 /** Leaves the overdue steps alone until their requesters should have heard, and returns the evidence at that time. */
 export async function passOverdueDays(day: Day): Promise<Evidence> {
@@ -33,9 +36,8 @@ export async function passOverdueDays(day: Day): Promise<Evidence> {
   for (let days = 1; days <= untilDue + DAYS; days += 1) {
     for (const hour of HOURS_OF_DAY) {
       sandbox.clock.advance(Math.max(0, today + days * DAY_MS + hour * HOUR_MS - now()));
-      await sandbox.drain();
       // A crowd's messages are paced, and need time to pass.
-      if (day.stage.plans.some(asksCrowd)) await sandbox.travel(10 * 60_000);
+      await sandbox.travel(day.stage.plans.some(asksCrowd) ? 10 * 60_000 : LIST_MS);
     }
   }
   return gather(day);
@@ -83,17 +85,17 @@ function periodPromises(
   { world }: Day,
 ): string[] {
   const reminders = periods.flatMap((period) => period.reminders);
-  const [from, to] = each.plan.terms.officeHours ? [8, 18] : [9, 17];
-  const isOffHours = (at: number) => {
-    const hour = (at % DAY_MS) / HOUR_MS;
-    // Baton stores a reminder a moment after it has looked at the clock.
-    return [0, 6].includes(new Date(at).getUTCDay()) || hour < from || hour > to + 0.25;
-  };
+  // These are the step's own hours. `hours/promises.ts` judges when its reminders reach their readers.
+  const hours = hoursOf(each.plan);
+  const dateOf = (at: number): string => localDateOf(hours.zone, at);
+  // Baton stores a reminder a moment after it has looked at the clock.
+  const isOffHours = (at: number) => !isAtWork(hours, at) && !isAtWork(hours, at - HOUR_MS / 4);
+  const isBeforeWorkOn = (date: string, at: number): boolean => localTimeOf(hours.zone, at) < `${date} 0${hours.from}`;
   // An overdue reminder can wait for the next working day, but the one on the due day can't.
   const isHeldUpOnDueDay = (at: number): boolean =>
     periods.some(({ dueDayAt }) => dueDayAt === at) &&
     world.jumps.some(
-      (jump) => jump.from < at - (at % DAY_MS) + from * HOUR_MS && jump.until <= at && at < jump.until + CATCH_UP_MS,
+      (jump) => isBeforeWorkOn(dateOf(at), jump.from) && jump.until <= at && at < jump.until + CATCH_UP_MS,
     );
   const hasNotice = (sequence: number) =>
     each.rows.some(
@@ -106,7 +108,7 @@ function periodPromises(
   return brokenOf({
     'closed at its deadline': entries.some(({ event }) => event.type === 'step.closed' && event.because === 'expiry'),
     'reminded outside working hours': reminders.some((at) => isOffHours(at) && !isHeldUpOnDueDay(at)),
-    'reminded twice on one day': new Set(reminders.map((at) => Math.floor(at / DAY_MS))).size < reminders.length,
+    'reminded twice on one day': new Set(reminders.map(dateOf)).size < reminders.length,
     'reminded more than five times': periods.some((period) => period.reminders.length > REMINDERS),
     'told the requester too early or twice': periods.some(
       (period) => period.notices.length > (period.reminders.length < REMINDERS ? 0 : 1),
