@@ -65,6 +65,7 @@ export function createAdminViews(deps: AdminViewDeps) {
         product: engine.productOf(row),
         askedIn: askedIn.get(row.key),
         waitsFor: awaitedServiceOf(row),
+        heldUntil: row.progress.status === 'suppressed' ? undefined : row.deferredUntil,
         correlation: row.cause?.correlation,
         // A success resets `attempts`, and keeps the count in `sent`.
         attempts: row.attempts || (row.sent?.attempts ?? 0),

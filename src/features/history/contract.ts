@@ -78,6 +78,8 @@ export type NotificationRow = NotificationView & {
   askedIn?: string;
   /** The service whose outage holds up the message, or its update. */
   waitsFor?: 'jira' | 'confluence' | 'store';
+  /** When the message's wait for its reader's quiet hours or working hours ends or ended. */
+  heldUntil?: number;
   /** The product of the work item or page. It is `unknown` for a notice that names only a definition. */
   product?: 'jira' | 'confluence' | 'unknown';
   /** The correlation ID of the event that caused the notification. */

@@ -41,6 +41,18 @@ describe('an approver’s reminders', () => {
     }
   });
 
+  it('say in the notification history until when they are held', async () => {
+    await ask(['ben']);
+    await story.until('Oct 16 04:00', 'ben');
+
+    const { rows } = accepted(await story.admin('notifications/search', { person: PEOPLE.ben.accountId }));
+
+    expect(rows.map(({ kind, heldUntil }) => [kind, heldUntil])).toEqual([
+      ['reminder', Date.parse('2026-10-16T09:00+09:00')],
+      ['request', undefined],
+    ]);
+  });
+
   it('wait in a direct request too', async () => {
     await story.until('Oct 13 10:00', 'ada');
     await story.askDirectly('ben', '2026-10-15');

@@ -28,6 +28,7 @@ import { voidReasonOf } from '../../core/verdict/verdict';
 import { HOW_TO_GIVE_ACCESS } from '../../core/words';
 import type { Values } from '../catalog';
 import { absenceReportedAt, eventSequence, isForwarded } from '../keys';
+import { remindsOfTurn } from '../planning/reminder-rounds';
 import { awaitedAfterReturn } from '../planning/returns';
 import { adviceWithoutRestart } from '../words/advice';
 import { passedOnNote } from '../words/passed-on';
@@ -173,6 +174,10 @@ function effectText(effect: Effect): string {
   }
 }
 
+/** Without this, a reminder would read like a new request for changes. */
+const reminderNotes = ({ row }: MessageSource, step: Step): readonly Phrase[] =>
+  step.status === 'returned' && remindsOfTurn(row) ? [phrase`Still waiting since ${{ at: step.returnedAt }}.`] : [];
+
 export function changesRequested(source: MessageSource, step: Step): ApprovalMessage {
   const changeRequest = changeRequestIn(step);
   const message = say(source, 'changes-requested', {
@@ -185,7 +190,11 @@ export function changesRequested(source: MessageSource, step: Step): ApprovalMes
     : [];
   return {
     ...message,
-    notes: [...customerNotes(source, changeRequest?.decision.isPublic), ...sharingNotes(source, 'resubmit')],
+    notes: [
+      ...reminderNotes(source, step),
+      ...customerNotes(source, changeRequest?.decision.isPublic),
+      ...sharingNotes(source, 'resubmit'),
+    ],
     advice,
   };
 }

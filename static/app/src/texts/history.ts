@@ -152,6 +152,7 @@ export const historyTexts = {
     message: 'Message',
     to: 'Recipient',
     time: 'Time',
+    heldUntil: (time: string): string => `Held until ${time}`,
     result: 'Status',
     dismissed: 'Dismissed by an admin',
   },

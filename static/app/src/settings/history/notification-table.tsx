@@ -7,6 +7,7 @@ import { Avatar } from '../../people/avatar';
 import type { PeopleNames } from '../../people/people';
 import { isExternal } from '../../people/person';
 import { historyTexts } from '../../texts/history';
+import { formatInstant } from '../../ui/dates';
 import { Status } from '../../ui/status';
 import { Table } from '../../ui/table';
 import { Instant } from '../../ui/time';
@@ -102,7 +103,7 @@ export function NotificationTable({ rows, people, unsent, isOldestFirst, reverse
                 <OrderIcon label="" size="small" />
               </button>
             ),
-            cell: ({ createdAt }) => <Instant at={createdAt} />,
+            cell: (row) => <Time row={row} />,
           },
           { title: texts.result, cell: (row) => <Result row={row} /> },
         ]}
@@ -167,6 +168,13 @@ function Recipient({ row, people }: { row: NotificationRow; people: PeopleNames 
     </div>
   );
 }
+
+const Time = ({ row: { createdAt, heldUntil } }: { row: NotificationRow }): ReactElement => (
+  <>
+    <Instant at={createdAt} />
+    {heldUntil === undefined ? null : <p className="subtle">{texts.heldUntil(formatInstant(heldUntil))}</p>}
+  </>
+);
 
 const Result = ({ row }: { row: NotificationRow }): ReactElement => (
   <>
