@@ -5,6 +5,7 @@ import { API_SCOPES, openApi } from '../../support/api-client';
 import { confirming } from '../../support/confirming';
 import { SPACE_ADMINS } from '../../support/space-admins';
 import { EVERYTHING, named, openSetupStory, SETUP, type SetupStory } from '../../support/space-pool';
+import { utcDay } from '../../support/spread-team';
 import { accepted, PEOPLE, type PersonName, RELEASES, TEAM } from '../../support/story';
 
 const [ADA, BEN, CLEO, DEV] = Object.values(PEOPLE).map(({ accountId }) => accountId) as [
@@ -81,14 +82,14 @@ describe('the calls about a pool', () => {
   ])('give the right access to %s', async (_who, by, which, admins, rights) => {
     story.sandbox.jira.setMembers(SPACE_ADMINS, admins);
     const [id, space] = [pools[which], which === 'own' ? 'SHOP' : 'WARE'];
-    const until = story.sandbox.clock.now() + DAY_MS;
+    const backOn = utcDay(story.sandbox.clock.now() + DAY_MS);
     const input = {
       id,
       poolId: id,
       pool: id,
       space,
       person: CLEO,
-      until,
+      backOn,
       days: 7,
       ids: ['1'],
       teamId: TEAM,
