@@ -391,6 +391,9 @@ describe('the row of a list', () => {
     await site.askInList(() => 'Yearly');
     await approve(...FOUR);
     await pass(3);
+    // The notices wait for 9 AM.
+    await site.hours(2);
+    await site.settle(6);
     expect(listTo(site, 'ada').title).toBe('4 approvals are no longer valid');
 
     await pass(40);
