@@ -121,6 +121,9 @@ describe('the renewal after an edit', () => {
     await policy.days(1);
     await policy.decide('ben');
     await policy.days(5);
+    // The lapse is on a Saturday, so its notice waits until Monday morning.
+    await policy.days(1);
+    await policy.wait(70);
 
     expect(await policy.states()).toEqual(['pending', 'approved', 'approved']);
     expect(policy.labels('cleo')).toEqual(['No longer valid']);

@@ -104,7 +104,12 @@ const STATES = {
   open: async () => {},
   rejected: (policy: Policy) => policy.decide('ben', 'reject'),
   expired: (policy: Policy) => policy.days(2),
-  lapsed: (policy: Policy) => policy.decide('ben').then(() => policy.days(2)),
+  async lapsed(policy: Policy) {
+    await policy.decide('ben');
+    // Into working hours, for which the notice waits.
+    policy.sandbox.clock.advance(3 * 3_600_000);
+    await policy.days(2);
+  },
   outdated: (policy: Policy) => policy.decide('ben').then(() => policy.edit('rita', 950)),
 };
 type State = keyof typeof STATES;
