@@ -30,7 +30,7 @@ it('writes the formats that older versions refuse', async () => {
   const formatsOf = (entity: EntityName, keys: RegExp) =>
     new Set(story.stored(entity).flatMap(({ key, value }) => (keys.test(key) ? [asRecord(value.data).v] : [])));
   expect(formatsOf('definition', /^def-[^#]+$/)).toEqual(new Set([3]));
-  expect(formatsOf('notification', /./)).toEqual(new Set([3]));
+  expect(formatsOf('notification', /./)).toEqual(new Set([4]));
   expect(formatsOf('subject', /^work-item:/)).toEqual(new Set([2]));
   expect(formatsOf('subject', /^definitions:(manual|automatic)/)).toEqual(new Set([3]));
 });
