@@ -43,6 +43,10 @@ const RESEND_OBSTACLES: Record<ReplayObstacle, string | undefined> = {
   'webhook-deleted': 'The webhook was deleted.',
 };
 
+/** A message that wasn't sent may have ended before its wait did. */
+const heldUntilOf = ({ progress, deferredUntil }: Notification): number | undefined =>
+  progress.status === 'suppressed' ? undefined : deferredUntil;
+
 /** Builds History's rows and details. They name or quote a subject only if the calling admin can open it. */
 export function createAdminViews(deps: AdminViewDeps) {
   const { replay, engine, names, words } = deps;
@@ -65,7 +69,7 @@ export function createAdminViews(deps: AdminViewDeps) {
         product: engine.productOf(row),
         askedIn: askedIn.get(row.key),
         waitsFor: awaitedServiceOf(row),
-        heldUntil: row.progress.status === 'suppressed' ? undefined : row.deferredUntil,
+        heldUntil: heldUntilOf(row),
         correlation: row.cause?.correlation,
         // A success resets `attempts`, and keeps the count in `sent`.
         attempts: row.attempts || (row.sent?.attempts ?? 0),
