@@ -11,13 +11,13 @@ import {
 } from '../../messaging/core/model';
 import type { NotificationStore } from '../../messaging/delivery/store';
 import { expiryOf, silenceClockOf, stepOverdueSince } from '../core/deadlines/overdue';
-import { reminderHoursOf } from '../core/deadlines/working-hours';
 import type { Approval, OpenStep, Step } from '../core/model';
 import { turnsOf } from '../core/turns/turns';
 import { moderatorReminderNumber, turnKeyOf } from './keys';
 import { turnsRecalledBy } from './messages/notice';
 import { noticeTypeOf } from './notices';
 import { remindsOfTurn } from './planning/reminder-rounds';
+import { reminderHoursOf } from './step-hours';
 import { traitsOf } from './topics';
 
 /** Says which of an approval's messages wait for their reader's working hours, and what ends a wait early. */

@@ -4,8 +4,8 @@ import { type Calendar, loadWorkingTime, type WorkingTime } from '../../base/tim
 import { officeHoursIn, withWholeDays } from '../../base/time/office-hours';
 import { directClockOf, stepClockOf } from '../core/deadlines/clock';
 import { nextOverdueReminderAt, type Workday } from '../core/deadlines/overdue';
-import { reminderHoursOf, stepHoursOf } from '../core/deadlines/working-hours';
 import type { Approval, OpenStep, Step, StepClock } from '../core/model';
+import { reminderHoursOf, stepHoursOf } from '../notify/step-hours';
 
 /**
  * Turns a step's deadline, such as "two working days", into its "clock": the times at which it is due, reminds, and

@@ -1,6 +1,6 @@
-import type { Calendar } from '../../../base/time/calendar';
-import { officeHoursIn, withoutWholeDays } from '../../../base/time/office-hours';
-import type { Approval, Step } from '../model';
+import type { Calendar } from '../../base/time/calendar';
+import { officeHoursIn, withoutWholeDays } from '../../base/time/office-hours';
+import type { Approval, Step } from '../core/model';
 
 /** The definition's working hours, or else office hours in the deadline's time zone. */
 export const stepHoursOf = ({ terms, due }: Approval, { deadline }: Step): Calendar =>
