@@ -32,7 +32,7 @@ it.each([
 ])('runs the manual’s commands as they are written, at %s', async (time, past) => {
   const { sandbox, run } = await openShell(time, past);
   const commands = readFileSync('docs/reference/api.md', 'utf8').match(/curl "[^`]+/g) ?? [];
-  const [start, readApproval, route, readAssignment, accept, ...untested] = commands;
+  const [start, readApproval, route, readAssignment, accept, listPeriod, ...untested] = commands;
   expect(untested).toEqual([]);
 
   const { approval } = await run(start);
@@ -43,6 +43,9 @@ it.each([
   const { offer } = (await run(readAssignment)).assignment;
   await run(accept, { PERSON: offer.to });
   expect(sandbox.jira.workItem('HELP-1')?.assignee).toBe(offer.to);
+
+  const { approvals: closed } = await run(listPeriod);
+  expect(closed.length > 0).toBe(past);
 });
 
 it('gets an offer with the commands that the settings show', async () => {
