@@ -22,8 +22,8 @@ import { asRecord } from '../shared/parse';
  * - Keys of spaces, and IDs in start conditions and of SLA fields: Each save, and daily.
  * - Types, statuses, priorities, and the site's address: After a day.
  * - The language of Baton's reads: Nothing, because saved names and stored fingerprints depend on it.
- * - Members of groups and roles: After five minutes for a command or a step that counts silence as approval, and before
- *   any refusal. After an hour when a step opens, and a day for routine lookups.
+ * - Members of groups and roles: After five minutes for a command, a step that opens, or one that counts silence as
+ *   approval, and before any refusal. After a day for routine lookups.
  * - Holders of a space's permissions: After an hour, and never sooner. After a day for routine lookups.
  * - Whether the default channel's members can open a space: Before a message there, after a day for each 50 members, up to
  *   a week. A space that they can't open: daily too.

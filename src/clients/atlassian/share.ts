@@ -141,7 +141,8 @@ export function createShare(
       findEndOfUsedUpHour((await loadCurrentHour()).data, needed),
 
     async estimateDoneAt(waiting: Readonly<Record<NewWork, number>>): Promise<Instant> {
-      const perHour = (await loadSharePoints()) * STOPS_AT.newWork;
+      // An hour takes only whole items, so up to one start's points stay unused.
+      const perHour = (await loadSharePoints()) * STOPS_AT.newWork - NEW_WORK_POINTS.starts;
       const needed = waiting.starts * NEW_WORK_POINTS.starts + waiting.routing * NEW_WORK_POINTS.routing;
       return nextHour(clock.now()) + Math.ceil(needed / perHour) * HOUR_MS;
     },
