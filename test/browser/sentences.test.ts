@@ -273,6 +273,7 @@ it('shows an open rule within 12 fields, and reaches every setting of a rule', a
   await choose(page, 'Values', 'Task');
   await button(rule, 'the least busy person').press('Enter');
   await select('Who gets it', 'The person on call');
+  await rule.getByText('An assignee set by hand has to accept too').waitFor();
   await button(rule, 'Checkout').press('Enter');
   await choose(page, 'Pool', 'Nordics');
   await add(rule, 'Required skills');

@@ -32,6 +32,7 @@ it('lets a space admin set up routing from nothing by keyboard, within the page�
   for (const name of ['Ada', 'release-managers']) await pick(page, PICKER, name);
   await pressOn(page.getByRole('switch'), 'Space');
   await page.getByText('If Priority is “Highest”, ask the person on call.').waitFor();
+  await page.getByText('An assignee set by hand has to accept too').waitFor();
   await page.getByRole('list', { name: 'First turns' }).getByText('Cleo Dale').waitFor();
   await page.getByText('3 of the last 3 work items').waitFor();
   await page.getByText('New pool: Lighthouse shop').waitFor();

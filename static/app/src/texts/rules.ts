@@ -115,6 +115,7 @@ export const ruleFormTexts = {
   archivedPool: 'an archived pool',
   withoutAsking: 'without asking',
   notYetHint: 'The work item waits until another rule matches.',
+  onCallHint: 'An assignee set by hand has to accept too, or the first colleague who accepts replaces them.',
   needsAcceptance: 'The person accepts before Baton assigns them',
   tellLeadAfter: 'Tell the lead about waiting work after',
   allHours: 'Every minute counts, also at night.',

@@ -7,7 +7,7 @@ import { DragHandle, type Reorder } from '../../form/reorder';
 import { useOpen } from '../../frame/app-link';
 import { to } from '../../frame/destinations';
 import { SentenceCard } from '../../sentence/cards';
-import { ruleModes, rulesTexts, ruleCardTexts as texts } from '../../texts/rules';
+import { ruleFormTexts, ruleModes, rulesTexts, ruleCardTexts as texts } from '../../texts/rules';
 import { formatIsoDate } from '../../ui/dates';
 import { Menu } from '../../ui/menu';
 import { unlessUnfinished } from '../../ui/unfinished';
@@ -87,6 +87,9 @@ export function RuleCard({ view, editor, pools, counts, part, rowKey, index, reo
       tools={tools}
     >
       <RuleSentence view={view} part={part} pools={pools} isNew={rowKey < 0} isFirst={index === 0} />
+      {rule.strategy === 'on-call' && rule.needsAcceptance ? (
+        <p className="secondary">{ruleFormTexts.onCallHint}</p>
+      ) : null}
       {channelNotes.map((text) => (
         <Notice key={text} text={text} />
       ))}
