@@ -61,7 +61,7 @@ export const NOTICE: Record<NoticeType, ExternalNotice> = {
     title: 'The content has changed',
     sentences: [
       'It changed after the request, so nobody can decide now.',
-      'You’ll get a new email when the requester restarts the approval.',
+      'You’ll get a new email when approval is requested again.',
     ],
   },
   returned: {
@@ -126,7 +126,7 @@ export function commentHint(needed: readonly DecisionKind[]): string {
 
 export const STILL_OPEN = 'The approval is still open.';
 export const ASKED_AGAIN_LATER = 'The approval waits for the changes. You’ll be asked again once they are made.';
-const CONTENT_IS_NEW = 'The content has changed since, so the approval is on hold.';
+const CONTENT_IS_NEW = 'The content has changed since, so the approval is outdated.';
 
 /** What an open approval waits for. A reader from outside doesn't learn what is wrong inside the company. */
 export const AWAITED: Record<AwaitedTask, string> = {

@@ -7,7 +7,7 @@ import { closedDirect, pendingDirect } from '../../support/direct-requests';
 import { closedApproval } from '../../support/running-approvals';
 
 const REJECTED: Partial<ClosedApproval> = { status: 'rejected' };
-const ACCEPTED = 'Direct request accepted';
+const ACCEPTED = 'Approved (direct request)';
 const OTHER_CONTENT = { basis: { digest: 'other', parts: {} } };
 
 it.each([

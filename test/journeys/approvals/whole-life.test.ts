@@ -229,7 +229,7 @@ it('shows what the workflow rule answers on every surface, through the life of a
   await setArchived(true);
   expect
     .soft(await labels())
-    .toEqual(['Direct request accepted', 'Direct request accepted', expect.not.stringMatching(/rejected/i)]);
+    .toEqual(['Approved (direct request)', 'Approved (direct request)', expect.not.stringMatching(/rejected/i)]);
   for (const place of PLACES) {
     const { approvals, earlier = [] } = await story.look(place);
     const cards = approvals.filter(({ id }) => !earlier.includes(id));

@@ -155,7 +155,7 @@ describe('an external approver', () => {
     loseEvents();
     await edit('Hostel');
 
-    expect(await open()).toContain('<h1>The content has changed');
+    expect(await open()).toMatch(/<h1>The content has changed.*when approval is requested again/s);
   });
 
   it('gets no stored text and cannot decide while Baton cannot read the page', async () => {

@@ -249,7 +249,7 @@ describe('a direct request', () => {
   }
 
   it('reads approved on the page while it can be undone, with the time at which that is final', async () => {
-    expect(await (await openDirect()).byline()).toMatch(/^Direct request accepted, final at \d+:\d\d/);
+    expect(await (await openDirect()).byline()).toMatch(/^Approved \(direct request\), final at \d+:\d\d/);
   });
 
   it('stops asking once there is a new one, even while its approver can undo', async () => {

@@ -39,7 +39,7 @@ const hasPassed = (state?: string): boolean => state === 'approved' || state ===
 
 /** A vote that holds reads "Vote closed". "Approved, final at 11:10 AM" says that it doesn't hold yet. */
 const saysApproved = (words = ''): boolean =>
-  /^(Approved|Vote closed|Direct request accepted)(?!, (not )?final)/.test(words);
+  /^(Approved|Vote closed)(?!( \(direct request\))?, (not )?final)/.test(words);
 
 type Subject = {
   readonly all: readonly Approval[];

@@ -1,7 +1,7 @@
 /** What the field "Baton approval" may read where it has other words than the lozenge. */
 const IN_FIELD: readonly (readonly [lozenge: RegExp, field: RegExp])[] = [
   [/, (not final yet|final at )/, /^Not final yet$/],
-  [/^Direct request accepted, (changed since|renewal open)$/, /^Direct request accepted$/],
+  [/^Approved \(direct request\)(, changed since|, renewal open)?$/, /^Direct request accepted$/],
   [/^Approved, renewal open$/, /^Approved$/],
   [/^Vote closed, (changed since|renewal open)$/, /^Vote closed$/],
   [/^Waiting, content changed$/, /^Waiting for approval$/],

@@ -174,7 +174,7 @@ const rowPromises = (list: string, rows: readonly ListRow[], series: Asked): str
       : [];
   });
 
-const saysThatItHolds = (label = ''): boolean => /^(Approved|Vote closed|Direct request accepted)/.test(label);
+const saysThatItHolds = (label = ''): boolean => /^(Approved|Vote closed)/.test(label);
 
 /** The surfaces that go by Baton's records. */
 async function copyPromises(day: Day, place: Place, allSeries: readonly Asked[]): Promise<string[]> {

@@ -225,7 +225,7 @@ const TIES = {
 const POLICIES = {
   ignore: 'Do nothing',
   tell: 'Notify approvers',
-  mark: 'Mark as outdated until someone restarts it',
+  mark: 'Mark as outdated until someone requests approval again',
   'ask-again': 'Ask for approval again',
 };
 const DELIVERIES = { direct: 'Asked directly', channel: 'Asked in a channel', both: 'Asked directly and in a channel' };

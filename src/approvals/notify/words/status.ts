@@ -34,7 +34,7 @@ export const changedSinceLabelOf = (approval: Approval): string => `${passedLabe
 
 /** What "Approved" is called where it stands for the whole subject, so that a direct request passes for no definition's. */
 export const subjectLabelOf = (approval: Approval): string =>
-  isDirect(approval.definition) ? 'Direct request accepted' : passedLabelOf(approval);
+  isDirect(approval.definition) ? 'Approved (direct request)' : passedLabelOf(approval);
 
 /** For an approval that counts while its renewal is open. */
 export const renewingLabelOf = (approval: Approval): string => `${subjectLabelOf(approval)}, renewal open`;
