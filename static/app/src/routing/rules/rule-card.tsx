@@ -7,12 +7,13 @@ import { DragHandle, type Reorder } from '../../form/reorder';
 import { useOpen } from '../../frame/app-link';
 import { to } from '../../frame/destinations';
 import { SentenceCard } from '../../sentence/cards';
-import { ruleFormTexts, ruleModes, rulesTexts, ruleCardTexts as texts } from '../../texts/rules';
+import { ruleModes, rulesTexts, ruleCardTexts as texts } from '../../texts/rules';
 import { formatIsoDate } from '../../ui/dates';
 import { Menu } from '../../ui/menu';
 import { unlessUnfinished } from '../../ui/unfinished';
 import { Notice } from '../notice';
 import { hasOwnName } from './draft';
+import { OnCallHint } from './on-call-hint';
 import { RuleChoices } from './rule-choices';
 import { RuleSentence } from './rule-sentence';
 import type { TableEditor } from './table-editor';
@@ -87,9 +88,7 @@ export function RuleCard({ view, editor, pools, counts, part, rowKey, index, reo
       tools={tools}
     >
       <RuleSentence view={view} part={part} pools={pools} isNew={rowKey < 0} isFirst={index === 0} />
-      {rule.strategy === 'on-call' && rule.needsAcceptance ? (
-        <p className="secondary">{ruleFormTexts.onCallHint}</p>
-      ) : null}
+      <OnCallHint rule={rule} />
       {channelNotes.map((text) => (
         <Notice key={text} text={text} />
       ))}

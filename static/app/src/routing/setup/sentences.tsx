@@ -20,6 +20,7 @@ import { ruleFormTexts, ruleLabels, ruleSentence, rulesTexts } from '../../texts
 import { SelectField, TimeZoneField } from '../../ui/field';
 import { TextField } from '../../ui/text-field';
 import { RotationOrder, UNITS } from '../on-call/layer-fields';
+import { OnCallHint } from '../rules/on-call-hint';
 import { timeWords } from '../rules/rule-options';
 import type { SetupForm, SetupRule } from './draft';
 
@@ -190,5 +191,10 @@ function OneRule({ part, isFirst, hasOnCall, remove }: RuleProps): ReactElement 
       },
     },
   );
-  return <Sentence parts={parts} faults={part.faults} path={part.path} />;
+  return (
+    <>
+      <Sentence parts={parts} faults={part.faults} path={part.path} />
+      <OnCallHint rule={{ strategy: strategy.value, needsAcceptance: true }} />
+    </>
+  );
 }

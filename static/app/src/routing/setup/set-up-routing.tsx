@@ -15,7 +15,6 @@ import { usePeople } from '../../people/people';
 import { withRequestId } from '../../request-id';
 import { type Opening, OpeningContext } from '../../sentence/setting';
 import { routingSetupTexts as texts } from '../../texts/routing-setup';
-import { ruleFormTexts } from '../../texts/rules';
 import { formatDate } from '../../ui/dates';
 import { Outcome } from '../../ui/feedback';
 import { Switch } from '../../ui/switch';
@@ -102,7 +101,6 @@ export function SetUpRouting({ view, pools, chooser }: Props): ReactElement {
           <Section number={2} title={texts.onCall.title}>
             <Switch label={texts.onCall.toggle} isOn={form.onCall !== undefined} onChange={switchOnCall} />
             {pool ? null : <Rotation part={member(part, 'onCall')} members={members} shifts={test.latest?.shifts} />}
-            {form.onCall === undefined ? null : <p className="secondary">{ruleFormTexts.onCallHint}</p>}
           </Section>
           <Section number={3} title={texts.rules.title}>
             <VocabularyContext.Provider value={vocabulary}>
