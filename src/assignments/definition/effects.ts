@@ -219,7 +219,7 @@ function shiftSentences({ rota, scheduled, crew, at }: EmptiedShifts, namesOf: N
     ...(onCallNow.some((id) => scheduled.includes(id)) ? [`${namesOf(onCallNow)} is on call now.`] : []),
     `${namesOf(scheduled)} ${have} ${count} in the next four weeks. Until you change the schedule, their shifts count as those of someone who is away.`,
     ...(duties.some(isUncovered)
-      ? ['Where no backup steps in, nobody is on call, and the lead is paged for urgent work.']
+      ? ['Where no backup steps in, nobody is on call, and the lead is asked about urgent work.']
       : []),
   ];
 }

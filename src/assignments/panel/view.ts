@@ -179,7 +179,7 @@ function pagedLines(state: Assignment, { by }: AssignmentActor): readonly Phrase
   const phase = state.search?.phase;
   const areNamedAbove = phase?.type === 'waiting' && namesWhoWasAsked(phase.obstacle, state);
   return [
-    paged.length === 0 || areNamedAbove ? [unanswered] : phrase`${unanswered} Baton has paged ${namesOf(paged)}.`,
+    paged.length === 0 || areNamedAbove ? [unanswered] : phrase`${unanswered} Baton has asked ${namesOf(paged)}.`,
   ];
 }
 

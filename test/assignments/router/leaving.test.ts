@@ -9,7 +9,7 @@ import { DEV, FINN, givenNight, HIGHEST, MONDAY, type Night } from './given-nigh
 
 const named = (...ids: readonly string[]) => ({ people: ids.map((id) => ({ id })) });
 const WITHOUT_ANA = named(BERT, CHLOE);
-const NO_BACKUP = 'Where no backup steps in, nobody is on call, and the lead is paged for urgent work.';
+const NO_BACKUP = 'Where no backup steps in, nobody is on call, and the lead is asked about urgent work.';
 
 const effectsIn = (answer: Answer<unknown>) => (answer.ok ? undefined : answer.effects);
 

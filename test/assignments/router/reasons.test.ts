@@ -148,7 +148,7 @@ describe('a page', () => {
 
     expect(night.told('bert').at(-1)).toContain('Why you: you’re in the rotation');
     expect(await whyOf(night, id)).toMatch(/chose Incidents, but no member has accepted\.$/);
-    expect(await panelOf(night, id)).not.toContain('Baton has paged');
+    expect(await panelOf(night, id)).not.toContain('accepted yet. Baton has asked');
     expect(Object.keys(await night.notes(id, 'lea'))).toEqual(['ana', 'bert', 'chloe']);
 
     await night.act(id, 'bert', ACCEPT);

@@ -199,7 +199,7 @@ describe('an assignee whom someone else has set', () => {
 
     expect(details).toContainEqual([
       'This work is urgent, and nobody has accepted yet.',
-      ' Baton has paged ',
+      ' Baton has asked ',
       'you',
       ' and ',
       { person: ANA },

@@ -34,7 +34,7 @@ export const switchesTexts = {
     empty: 'No pools yet.',
     related: (spaces: readonly string[]) =>
       spaces.length === 0 ? 'No rule uses it' : `Gets work from ${spaces.join(', ')}`,
-    off: 'Baton skips the rules of this pool, so the next matching rule decides. It stops paging the pool for urgent work. Members keep their work and can reassign it.',
+    off: 'Baton skips the rules of this pool, so the next matching rule decides. It stops asking the pool about urgent work. Members keep their work and can reassign it.',
   },
   shadow: 'Baton records who it would choose for new work items. It asks nobody and sets no assignee.',
   rulesBelow: 'The rules below this pool’s rules don’t get that work either.',
