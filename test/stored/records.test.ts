@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { parseStored, toStored } from '../../src/approvals/definition/definition-codec';
+import { parseKeptVersion } from '../../src/approvals/definition/kept-versions';
 import { approval } from '../../src/approvals/schema/approval-schema';
 import { approvalCodec } from '../../src/approvals/store/store';
 import { createSubjectIndex } from '../../src/approvals/store/subject-index';
@@ -33,7 +34,7 @@ import { membersWithoutExample } from './members';
  * Commit 8699ac95a wrote `asking.jsonl`, version 0.6.0 `editing.jsonl`, and version 0.7.0 `titles.jsonl`.
  * Commit ed446db0a wrote `daily.jsonl`, and lines 266 to 271 of `more-records.jsonl` were selected from its journeys.
  * Version 0.8.0 wrote `objections.jsonl`, commit 9d9a767aa `refusals.jsonl`, and version 0.9.0 `obstacles.jsonl`.
- * Commit a6395bc01 wrote `defaults.jsonl`.
+ * Commit a6395bc01 wrote `defaults.jsonl`, and version 0.10.0 `zones.jsonl`.
  */
 const lines: readonly Line[] = [
   'records.jsonl',
@@ -53,6 +54,7 @@ const lines: readonly Line[] = [
   'refusals.jsonl',
   'obstacles.jsonl',
   'defaults.jsonl',
+  'zones.jsonl',
 ].flatMap(readLines);
 
 /** Opens the record with the current code and writes it back. */
@@ -143,9 +145,11 @@ it('keeps a delegation that names an email address, or has been ended or announc
 const withoutUnreadMembers = (data: unknown): unknown =>
   JSON.parse(JSON.stringify(data), (key, member) => (['lostAccess', 'wasCleared'].includes(key) ? undefined : member));
 
+/** A run on existing pages and a kept version are stored among the definitions, and a bundle among the assignments. */
+const OTHER_KINDS = /^(existing-|def-.*#|bdl-)/;
+
 it.each(Object.entries(rewrites))('loses no data when rewriting any stored %s', async (name, rewrite) => {
-  // A run on existing pages is stored among the definitions, and a bundle among the assignments.
-  const records = recordsOf(name).filter(({ key, value }) => !isMigrated(name, value) && !/^(existing|bdl)-/.test(key));
+  const records = recordsOf(name).filter(({ key, value }) => !isMigrated(name, value) && !OTHER_KINDS.test(key));
   expect(records.length).toBeGreaterThan(1);
   for (const { key, value } of records) {
     const { store, stored } = storeWith(name, key, value);
@@ -197,6 +201,19 @@ it('reads every member of every stored bundle', async () => {
     const stored = await createBundles({ store, clock: fakeClock(), correlation: 'test' }).records.load(key);
 
     expect(stored?.state, key).toMatchObject(Object(value.data).bundle);
+  }
+});
+
+it('reads every member of every kept version of a definition', () => {
+  const versions = recordsOf('definition').filter(({ value }) => value.state === 'version');
+  expect(versions).not.toEqual([]);
+  for (const { key, value } of versions) {
+    const { data, ...row } = Object(value.data).row;
+    const { v: _format, ...members } = data;
+
+    const { definition, state } = parseKeptVersion(value);
+
+    expect(toStored(definition, state), key).toMatchObject({ ...row, data: members });
   }
 });
 

@@ -15,6 +15,7 @@ import { createRoutineWork, NOTICES_WORLD } from './notices-subjects';
 import { createRunningSubjects, type RunningTitle } from './running-subjects';
 import { createSubjects, type Title } from './upgrade-subjects';
 import { addListedValues, copyApprovedPage, WAITING_WORLD } from './waiting-subjects';
+import { ZONES_WORLD } from './zones-subjects';
 
 const ADA = PEOPLE.ada.accountId;
 
@@ -303,6 +304,25 @@ export const openDefaultsSite = (): Promise<UpgradedSite<string>> =>
     async restoreSubjects({ sandbox }, deployedAt) {
       sandbox.clock.advance(deployedAt - sandbox.clock.now());
       return placesIn('defaults-products.jsonl');
+    },
+  });
+
+/**
+ * The three `zones` files are a whole site of version 0.10.0. Cleo has requested every approval, and a table names the
+ * approvers of most orders. Its second version came after "Delegated order", for which Gus stands in for Ida. Eva's reminder
+ * waits for her morning, a page is being renewed, and a run on existing pages has one left. In WARE, Ana has passed on two
+ * bugs, one of them to Gus's pool, and is asked about an outage. A click of Lea's is queued.
+ */
+export const openZonesSite = (): Promise<UpgradedSite<string>> =>
+  takeOver({
+    name: 'zones',
+    world: ZONES_WORLD,
+    productsFile: 'zones-products.jsonl',
+    createdAt: START,
+    deployedAt: Date.parse('2026-10-13T09:34:03.000Z'),
+    async restoreSubjects({ sandbox }, deployedAt) {
+      sandbox.clock.advance(deployedAt - sandbox.clock.now());
+      return placesIn('zones-products.jsonl');
     },
   });
 

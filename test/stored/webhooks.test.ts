@@ -71,12 +71,20 @@ it('has a pinned body for every type of event', () => {
 
 async function buildBodies(): Promise<ReadonlyMap<string, unknown>> {
   const started = approvalPublicationOf({ type: 'approval.started', by: RITA, automatic: false });
-  const publications = [...OF_APPROVALS.map(approvalPublicationOf), ...OF_ASSIGNMENTS.map(assignmentPublicationOf)];
+  const byRule = approvalPublicationOf(
+    { type: 'approval.settled', outcome: 'approved' },
+    closedApproval({ byRule: true }),
+  );
+  const publications = [
+    ...OF_APPROVALS.map((event) => approvalPublicationOf(event)),
+    ...OF_ASSIGNMENTS.map(assignmentPublicationOf),
+  ];
   const sent = await Promise.all(publications.map(bodyOf));
   return new Map([
     ...sent.map((body) => [Object(body).type, body] as const),
     ['webhook.tested', testEventBody('hook-1', START)],
     ['an event of a deleted subject', await bodyOf({ ...started, isDeleted: true })],
+    ['an approval by rule', await bodyOf(byRule)],
   ]);
 }
 
@@ -85,8 +93,7 @@ function entryOf<Event>(event: Event): OutboxEntry<Event> {
 }
 
 /** A second approval is pending, so that the verdict has all its members. */
-function approvalPublicationOf(event: ApprovalEvent): Publication {
-  const approved = closedApproval();
+function approvalPublicationOf(event: ApprovalEvent, approved = closedApproval()): Publication {
   const pending = { ...pendingApproval(), id: toApprovalId('apr-2') };
   const verdict = scriptVerdictOf(approved, [approved, pending], START);
   return approvalPublication(storedOf(approved), [entryOf(event)], verdict);
