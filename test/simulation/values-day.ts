@@ -49,11 +49,17 @@ async function play(desk: Desk, random: Random): Promise<Outcome> {
   const routed = random.pick(components);
   const isNegated = random.chance(0.3);
   const isMistyped = !isNegated && random.chance(0.15);
-  const comparison = is(DEPARTMENT, ...(isMistyped ? ['Reserch'] : namesOf(tested)));
+  // The editor refuses a name that Jira doesn't have, so the typo is an option, which its admin deletes afterward.
+  const typo = isMistyped ? create(DEPARTMENT.id, 'Reserch') : undefined;
+  const comparison = is(DEPARTMENT, ...namesOf(typo ? [typo] : tested));
   await story.define('Order', [
     step(['ben']),
     step(['cleo'], { name: 'Security', when: isNegated ? not(comparison) : comparison }),
   ]);
+  if (typo !== undefined) {
+    sandbox.jira.deleteValue(typo.field, typo.id);
+    await story.hours(25);
+  }
   const [own, rest] = [
     await desk.pool({ name: 'Own', people: [{ id: account('ana'), capacity: 50 }] }),
     await desk.pool({ name: 'Rest', people: [{ id: account('bert'), capacity: 50 }] }),
