@@ -103,9 +103,15 @@ function plansOf(random: Random, changingZone: string): readonly Plan[] {
     toPlan('Elm', { onExpiry: 'expire', remindBeforeMinutes: [120, 900, 1_200, 1_500], inWorkingDays: false }, true),
     toPlan(EXTERNAL, {}),
     toPlan(LAPSING, {}),
-    toDirect(toPlan('Direct', {}), random, 2),
+    askingEveryone(toDirect(toPlan('Direct', {}), random, 2)),
   ];
 }
+
+/** If any one approver is enough, the work item's reporter is left out, and gets no reminders. */
+const askingEveryone = (plan: Plan): Plan => ({
+  ...plan,
+  steps: plan.steps.map((step) => ({ ...step, quorum: { type: 'all' } })),
+});
 
 async function begin(day: Day): Promise<void> {
   const { stage } = day;
