@@ -177,7 +177,8 @@ function toAnswer(history: History, deed: Deed): Answer {
   const about = { isSure: false, person: deed.by, at: deed, ask: lastPage ?? last };
   if (last !== undefined && deed.from < last.endedBy) {
     const isOnCall = ruleNamed(setting, last.shown.rule)?.isOnCall;
-    return { ...about, offer: last, pools: [last.shown.pool], dated: last.made, since: last.made, isOnCall };
+    const pools = mayBeOfferedAnew(history, last, deed) ? history.pools : [last.shown.pool];
+    return { ...about, offer: last, pools, dated: last.made, since: last.made, isOnCall };
   }
   const mayHaveOtherAsk = unseenPages(history).some(({ person, at }) => person === deed.by && at.from <= deed.to);
   if (about.ask === undefined || mayHaveOtherAsk || overlapsStorm(setting, deed)) {
@@ -192,6 +193,13 @@ function toAnswer(history: History, deed: Deed): Answer {
   const isOnCall = last === undefined || ruleNamed(setting, last.shown.rule)?.isOnCall || undefined;
   return { ...about, pools, dated: since, since, isOnCall };
 }
+
+/** An edit can move the work to another pool, which asks the same person, just before their answer arrives. */
+const mayBeOfferedAnew = ({ deeds, blindSpots }: History, { made }: Offer, answer: Deed): boolean =>
+  blindSpots.some((spot) => overlaps(spot, answer)) &&
+  deeds.some(
+    (deed) => deed !== answer && deed.kinds.includes('edit') && overlaps(deed, { from: made.to, to: answer.to }),
+  );
 
 /** A question gets one answer. An answer without a question in sight counts only if one may have been missed. */
 function oncePerAsk(history: History, answers: readonly Answer[]): readonly Answer[] {
