@@ -12,6 +12,8 @@ export type Confidential = {
   readonly text: string;
   readonly place: Place;
   readonly at: number;
+  /** The person who added a detail. */
+  readonly by?: string;
 };
 
 export type MessageLog = {
@@ -59,6 +61,6 @@ async function turnOnTitlesOnly(stage: Stage): Promise<readonly ReceivedFromApp[
 /** Adds a new label, because labels are the only detail that pages have too. Returns the HTTP status. */
 export function addDetail(stage: Stage, { confidential }: MessageLog, place: Place, by: string): Promise<number> {
   const text = `cost-center-${100 + confidential.length}`;
-  confidential.push({ kind: 'detail', text, place, at: stage.now() });
+  confidential.push({ kind: 'detail', text, place, at: stage.now(), by });
   return (place.kind === 'page' ? labelPage : labelItem)(stage, place.id, by, text);
 }

@@ -183,7 +183,9 @@ function toAnswer(history: History, deed: Deed): Answer {
   const mayHaveOtherAsk = unseenPages(history).some(({ person, at }) => person === deed.by && at.from <= deed.to);
   if (about.ask === undefined || mayHaveOtherAsk || overlapsStorm(setting, deed)) {
     const since = { from: createdAt, to: deed.to };
-    return { ...about, pools: history.pools, dated: since, since };
+    // Under faults, a page can't be told from the message of an offer that Jira shows only later.
+    const ask = about.ask ?? history.questions.findLast(({ to, at }) => to === deed.by && at <= deed.from);
+    return { ...about, ask, pools: history.pools, dated: since, since };
   }
 
   const pagePools = lastPage === undefined ? [] : poolOfPage(history, lastPage.at);

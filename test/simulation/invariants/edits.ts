@@ -39,13 +39,16 @@ export function writersOf(edits: readonly (Edit | undefined)[]): readonly string
   );
 }
 
-/** Whether the person had a hand in any text of the subject by then, or has set a work item's fields. */
+/** Whether the person had a hand in any text of the subject by then, or has set a work item's fields or labels. */
 export function hasWritten({ day, plan }: Pick<Observed, 'day' | 'plan'>, who: string, at: number): boolean {
   const { field, fieldEditor } = day.world;
   // Only the admin changes the field that names approvers.
   const hasNamedApprovers = who === ADMIN_HANDLE && (field.get(plan.place.id)?.between(0, at).length ?? 0) > 1;
   const hasSetFields = hasNamedApprovers || fieldEditor.get(plan.place.id)?.between(0, at).includes(who) === true;
-  return hasSetFields || editsBetween({ day, plan }, 0, at).some((edit) => writersOf([edit]).includes(who));
+  const hasLabeled =
+    plan.place.kind === 'work-item' &&
+    day.messages.confidential.some((each) => each.by === who && each.place.id === plan.place.id && each.at <= at);
+  return hasSetFields || hasLabeled || editsBetween({ day, plan }, 0, at).some((edit) => writersOf([edit]).includes(who));
 }
 
 const ADMIN_HANDLE = 'ada';
