@@ -44,7 +44,7 @@ export const handPromises = (work: WorkEvidence): string[] => [
 function answerPromises({ type, because, by, who, at }: WorkEvent, before: readonly WorkEvent[], day: Day): string[] {
   if (type !== 'accepted' && because !== 'declined' && because !== 'timed-out') return [];
   if (because !== 'timed-out' && isStillAsked(by, before, day)) return [];
-  if (type === 'accepted' && wasPassedOver(by, before, day)) return [];
+  if (type === 'accepted' && (wasPassedOver(by, before, day) || holdsUrgentWork(by, before, day))) return [];
   const offer = openOfferAfter(before);
   const extended = before.findLast((each) => each.type === 'extended' && each.sequence > (offer?.sequence ?? 0));
   return brokenOf({
@@ -60,6 +60,15 @@ function isStillAsked(person: string | undefined, before: readonly WorkEvent[], 
   const last = search.findLast(({ type, to, who }) => (to ?? who) === person && type !== 'escalated');
   const isOnCall = search.some(({ ruleName }) => ruleNamed(day, ruleName)?.strategy === 'on-call');
   return isOnCall && (last?.type === 'paged' || last?.because === 'timed-out');
+}
+
+/** The assignee of urgent work can accept it without being asked, such as by starting it, unless someone has already. */
+function holdsUrgentWork(person: string | undefined, before: readonly WorkEvent[], day: Day): boolean {
+  const taken = before.findLastIndex(
+    ({ type, outcome }) => ['accepted', 'reassigned', 'overridden', 'released'].includes(type) || outcome === 'assigned',
+  );
+  const { ruleName } = before.slice(taken + 1).findLast((each) => each.ruleName !== undefined) ?? {};
+  return taken !== -1 && before[taken]?.to === person && ruleNamed(day, ruleName)?.strategy === 'on-call';
 }
 
 /** Until urgent work has a yes, one still counts from a person whose offer someone else has passed on, or overruled in Jira. */
