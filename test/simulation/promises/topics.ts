@@ -228,7 +228,11 @@ const hasReportedSuccessor = ({ each, cases, entry, requester }: Scene): boolean
   cases
     .filter(({ plan, kept }) => plan === each.plan && kept.approval.startedAt > each.kept.approval.startedAt)
     .filter(({ entries }) => entries.some(({ at, event }) => at <= entry.at && event.type === 'approval.closed'))
-    .some((newer) => noticesTo(newer, 'not-approved', requester).length > 0);
+    .some((newer) => noticesTo(newer, failureTopicOf(newer), requester).length > 0);
+
+/** If a request that isn't about an edit expires, its outcome asks the requester to request approval again. */
+const failureTopicOf = ({ kept: { approval } }: Case): string =>
+  approval.afterEdit === undefined && approval.status === 'expired' ? 'outcome' : 'not-approved';
 
 /** An approval's end asks nothing of anyone if its renewal was approved and final before. */
 const wasRenewed = ({ each, cases, entry }: Scene): boolean =>
