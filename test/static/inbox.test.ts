@@ -100,6 +100,11 @@ it.each<[string, InboxEntry['task']]>([
   expect(row?.facts).toContain(`Ask ${whom} for access, then select Refresh.`);
 });
 
+it('sends an approver without access to an admin if they are the requester', () => {
+  const row = tasksOf(entry('a page', { isHidden: true, isOwnRequest: true })).at(-1);
+  expect(row?.facts).toContain('Ask an admin for access, then select Refresh.');
+});
+
 it('doesn’t call a hidden page a page twice', () => {
   const rows = tasksOf(entry('Policy'), entry('a page you can’t open', { isHidden: true }));
   expect(rows.map(nameOfItem).slice(1)).toEqual([

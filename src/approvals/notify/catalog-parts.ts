@@ -59,6 +59,8 @@ export const VARIABLES = {
 
 /** The variables that most messages offer. */
 export const COMMON = ['definition', 'requester', 'step'] as const;
+/** Whom a reader without access asks for it. The requester can be an approver too, and can't ask themselves. */
+export const ACCESS_CONTACT = '{{^isRequester}}{{requester}}{{/isRequester}}{{#isRequester}}an admin{{/isRequester}}';
 /** Sample facts and buttons for the editor's preview. They have no effect on real messages. */
 export const OPEN = { facts: ['Launch check'], buttons: ['Open in Jira', 'View details'], link: 'Open in Jira' };
 export const ON_PAGE = { ...OPEN, isPage: true };

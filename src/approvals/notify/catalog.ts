@@ -1,5 +1,5 @@
 import { type CatalogEntries, defineCatalog, type ValuesOf } from '../../messaging/templates/catalog';
-import { CHANGED, COMMON, OPEN, RESTART, VARIABLES } from './catalog-parts';
+import { ACCESS_CONTACT, CHANGED, COMMON, OPEN, RESTART, VARIABLES } from './catalog-parts';
 import { NOTICE_ENTRIES } from './notice-catalog';
 
 /**
@@ -132,9 +132,9 @@ const ENTRIES = {
   'request-hidden': {
     name: 'Request without access',
     reader: 'Approver',
-    variables: [...COMMON, 'kind', 'inSlack'],
+    variables: [...COMMON, 'kind', 'isRequester', 'inSlack'],
     label: '{{kind}} requested',
-    body: 'Ask {{requester}} for access{{#inSlack}}, then select Check again{{/inSlack}}.',
+    body: `Ask ${ACCESS_CONTACT} for access{{#inSlack}}, then select Check again{{/inSlack}}.`,
     example: { reader: 'hidden' },
   },
   'request-unconfirmed': {
@@ -148,9 +148,9 @@ const ENTRIES = {
   'request-hidden-delegate': {
     name: 'Request to a delegate, without access',
     reader: 'Approver',
-    variables: [...COMMON, 'kind', 'approver', 'inSlack'],
+    variables: [...COMMON, 'kind', 'approver', 'isRequester', 'inSlack'],
     label: '{{kind}} requested',
-    body: 'To decide for {{approver}}, you both need access. Ask {{requester}} for it{{#inSlack}}, then select Check again{{/inSlack}}.',
+    body: `To decide for {{approver}}, you both need access. Ask ${ACCESS_CONTACT} for it{{#inSlack}}, then select Check again{{/inSlack}}.`,
     example: { reader: 'hidden' },
   },
   decided: {

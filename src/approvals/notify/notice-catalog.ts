@@ -1,5 +1,5 @@
 import type { CatalogEntries } from '../../messaging/templates/catalog';
-import { COMMON, ON_PAGE, OPEN, RESTART, type VARIABLES } from './catalog-parts';
+import { ACCESS_CONTACT, COMMON, ON_PAGE, OPEN, RESTART, type VARIABLES } from './catalog-parts';
 import { EDIT_ENTRIES } from './edit-catalog';
 
 /** Messages other than requests and outcomes, such as notices about a change, a question or a problem. */
@@ -139,9 +139,9 @@ export const NOTICE_ENTRIES = {
   'decision-removed': {
     name: 'Decision not counted',
     reader: 'Approver',
-    variables: COMMON,
+    variables: [...COMMON, 'isRequester'],
     label: 'Decision not counted',
-    body: 'Your decision didn’t count, because Baton couldn’t confirm it. Open the {{item}} to decide again, or ask {{requester}} for access.',
+    body: `Your decision didn’t count, because Baton couldn’t confirm it. Open the {{item}} to decide again, or ask ${ACCESS_CONTACT} for access.`,
     example: OPEN,
   },
   'approver-no-access': {

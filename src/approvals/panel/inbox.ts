@@ -152,6 +152,7 @@ function toEntry(waiting: View<WaitingApproval>, viewer: Viewer, hasFix = false)
     isHidden: waiting.access !== 'yes' || undefined,
     isDirect: isDirect(approval.definition) || undefined,
     requester: approval.requester,
+    isOwnRequest: approval.requester === viewer.accountId || undefined,
     step: index,
     stepName: rowLabelOf(approval.steps, approval.steps[index] ?? step),
     isOnlyStep: approval.steps.length === 1 || waiting.type === 'follow-up' || undefined,

@@ -126,7 +126,7 @@ const inOneLine = (lines: readonly Sentence[]): Sentence | undefined =>
 export function toTask(waiting: ViewForSlack<WaitingApproval>, account: AccountId): OpenTask {
   const { approval, step } = waiting;
   const { subject, requester } = approval;
-  const instructions = instructionsOf(waiting);
+  const instructions = instructionsOf(waiting, account);
   const pause = pauseText(approval);
   const card = cardOfTask(waiting, account);
   const attachments = card?.attachments;
@@ -184,19 +184,20 @@ export function toTask(waiting: ViewForSlack<WaitingApproval>, account: AccountI
   };
 }
 
-function instructionsOf(waiting: View<WaitingApproval>): readonly Sentence[] {
+function instructionsOf(waiting: View<WaitingApproval>, account: AccountId): readonly Sentence[] {
   const { type, access, approval } = waiting;
   // Baton can't tell who may open a subject that is hidden from it.
-  if (access === 'no' && approval.unreadable === undefined) return [...turnLines(waiting), askForAccess(waiting)];
+  if (access === 'no' && approval.unreadable === undefined)
+    return [...turnLines(waiting), askForAccess(waiting, account)];
   if (type !== 'decide' || access !== 'unknown') return turnLines(waiting);
   return [() => (waiting.isHidden ? unknownAccessText(approval.subject) : unknownAccessOrOutageText(approval.subject))];
 }
 
-/** An approver is sent to the requester, as in their message. Anyone else may be the requester themselves. */
+/** An approver is sent to the requester, as in their message. The requester and anyone else are sent to an admin. */
 const askForAccess =
-  ({ type, approval }: View<WaitingApproval>): Sentence =>
+  ({ type, approval }: View<WaitingApproval>, account: AccountId): Sentence =>
   (nameOf) =>
-    type === 'decide'
+    type === 'decide' && account !== approval.requester
       ? `Ask ${nameOf(approval.requester)} for access, or an admin to choose someone else.`
       : 'Ask an admin for access, or to choose someone else.';
 

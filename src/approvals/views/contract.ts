@@ -361,6 +361,8 @@ export type InboxEntry = {
   /** Set unless the viewer is known to have access. */
   isHidden?: true;
   requester: string;
+  /** Set if the viewer is the requester. */
+  isOwnRequest?: true;
   step: number;
   stepName: string;
   /** Set if the row shouldn't name the step, usually because the approval has no other. */

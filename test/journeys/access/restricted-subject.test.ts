@@ -43,6 +43,23 @@ it('lets people with access approve a restricted policy page, and shows it to no
   expect((await story.approval('ada', place)).state).toBe('approved');
 });
 
+it('sends a requester who has to decide, and has lost access, to an admin', async () => {
+  const story = await openStory();
+  await story.define('Policy review', [step(['cleo']), step(['ben'], { name: 'Author', exclude: [] })]);
+  await story.start('Policy review', { place, by: 'ben' });
+
+  story.sandbox.confluence.restrict(place.id, { users: [ada.accountId, cleo.accountId, BATON] }, ada.accountId);
+  await story.settle(15);
+  await story.press('cleo', 'approve');
+
+  const request = story.messages('ben').find((message) => actionsOf(message).includes('check-access'));
+  for (const shown of [request, await story.openHome('ben')]) {
+    expect.soft(shown && wordsOf(shown)).toContain('Ask an admin for access');
+    expect.soft(shown && wordsOf(shown)).not.toContain(`Ask <@${ben.slack}>`);
+  }
+  expect(await story.inbox('ben')).toContainEqual(expect.objectContaining({ isOwnRequest: true }));
+});
+
 it('gives an approver his buttons once the requester has followed the advice', async () => {
   const story = await openStory();
   const { confluence } = story.sandbox;

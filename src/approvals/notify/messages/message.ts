@@ -119,6 +119,7 @@ export function say(source: MessageSource, type: MessageType, values: Values = {
     needed: counts?.needed,
     definition: definition.name,
     requester,
+    isRequester: row.recipient === requester,
     step: step && steps.length > 1 ? stepLabel(step.name) : undefined,
     kind: step?.vote === undefined ? 'Approval' : 'Vote',
     due: step?.status === 'open' && overdueSince === undefined ? duePhrase(approval, step.clock?.dueAt) : undefined,

@@ -24,7 +24,7 @@ const READ_AGAIN = 'Read the new version, then decide.';
 const REFUSALS: Record<RefusalReason, Text> = {
   inactive: 'Not recorded: your Atlassian account is deactivated.',
   'no-access': (about) =>
-    `Not recorded: you no longer have access to ${about}. Ask the requester for access, then try again.`,
+    `Not recorded: you no longer have access to ${about}. Ask the requester or an admin for access, then try again.`,
   'access-unknown': 'Baton can’t confirm your access.',
   'principal-without-access': (about) =>
     `Not recorded: the approver you stand in for can no longer open ${about}. An admin can reassign the approval.`,

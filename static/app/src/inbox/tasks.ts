@@ -57,10 +57,11 @@ function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): Appr
   };
 }
 
-/** An approver is sent to the requester, as in their message. Anyone else may be the requester themselves. */
+/** An approver is sent to the requester, as in their message. The requester and anyone else are sent to an admin. */
 function accessNoteOf(entry: InboxEntry, nameOf: (id: string) => string): string | undefined {
   if (entry.isAccessUnknown) return texts.unknownAccess;
-  return entry.isHidden && texts.noAccess(entry.task.type === 'decide' ? nameOf(entry.requester) : undefined);
+  const asksRequester = entry.task.type === 'decide' && !entry.isOwnRequest;
+  return entry.isHidden && texts.noAccess(asksRequester ? nameOf(entry.requester) : undefined);
 }
 
 const toWorkTask = (offer: OfferView): WorkTask => ({
