@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { accepted, type Place, step } from '../../support/story';
-import { DEV, givenNight, HIGHEST } from './given-night';
+import { ANA } from './given-desk';
+import { DEV, givenNight, HIGHEST, MEDIUM } from './given-night';
 
 const WITH_DEV = { ...HIGHEST, assignee: { accountId: DEV } };
 
@@ -88,4 +89,58 @@ it('pages for work that is urgent once its approval stops holding', async () => 
   await night.edit(older, { summary: 'Restart every server' });
 
   expect(night.asked(older)).toBe('ana');
+});
+
+describe('a click on Accept that Baton checks only after a later edit', () => {
+  type Emergency = Awaited<ReturnType<typeof givenEmergency>>;
+
+  /** The router doesn't run until all three have happened: the `change`, the click, and an edit of the priority. */
+  async function acceptLate(night: Emergency, id: string, change: () => unknown) {
+    const person = night.asked(id) ?? 'no one';
+    night.sandbox.faults.add([{ at: 'queue:deliver:*', kind: 'delay', delayMs: 120_000, times: 100 }]);
+    await change();
+    await night.press(person, 'accept');
+    await night.edit(id, MEDIUM);
+    night.sandbox.faults.clear();
+    await night.story.settle(5);
+    return night.audit(id).flatMap(({ type }) => /accepted|refused/.exec(String(type)) ?? []);
+  }
+
+  describe.each([
+    ['has no assignee', HIGHEST, undefined],
+    ['is another person’s', WITH_DEV, 'dev'],
+    ['is already theirs', { ...HIGHEST, assignee: { accountId: ANA } }, 'ana'],
+  ])('for work that %s', (_what, fields, assignee) => {
+    async function givenApproved() {
+      const night = await givenEmergency();
+      await night.rules(night.once);
+      const id = await night.report(fields);
+      await night.approve(id);
+      return { night, id };
+    }
+
+    it('counts if nothing else has changed', async () => {
+      const { night, id } = await givenApproved();
+
+      expect(await acceptLate(night, id, () => {})).toEqual(['accepted']);
+    });
+
+    it('is refused if the approval was outdated before the click', async () => {
+      const { night, id } = await givenApproved();
+      const outdate = () => night.edit(id, { summary: 'Restart every server' });
+
+      expect([await acceptLate(night, id, outdate), night.assignee(id)]).toEqual([['refused'], assignee]);
+    });
+  });
+
+  it('is refused if new rules asked for an approval before the click', async () => {
+    const night = await givenEmergency();
+    const [notYet = {}] = night.once;
+    const urgent = { ...night.table.urgent, name: 'Urgent' };
+    await night.rules([urgent, night.table.routine]);
+    const id = await night.report(HIGHEST);
+    const publish = () => night.rules([notYet, urgent, night.table.routine]);
+
+    expect([await acceptLate(night, id, publish), night.assignee(id)]).toEqual([['refused'], undefined]);
+  });
 });

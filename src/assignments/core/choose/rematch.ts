@@ -1,10 +1,9 @@
-import type { AccountId, Instant } from '../../../base/shared/brand';
+import type { AccountId } from '../../../base/shared/brand';
 import { isSameJson } from '../../../base/shared/same-json';
 import type { Assignment, AssignmentChange, Demand, Routing } from '../../schema/assignment-schema';
 import { isAwaited, nomineeOf } from '../assignment';
-import { changeOf, isFormerRule, type MatchContext, markMatched, markUnmatched } from '../jira/change';
+import { changeOf, isFormerRule, type MatchContext } from '../jira/change';
 import { type AssignmentTransition, emit, leadDueAtOf, set, setSearch } from '../transition';
-import { deferUntilReady, overridesNotYet } from '../waiting/defer';
 import type { Match } from './match';
 import { isPassedOn, termsOf } from './resolve';
 import { hasSkill } from './skills';
@@ -70,39 +69,6 @@ function applyDemandChange(
   if (routing.table === rules.version) return updateDemand(transition, match.demand, change);
   const kept = set(transition, { routing: { ...routing, ...termsOf(rules.version, match) } });
   return emit(setSearch(kept, { demand: match.demand }), { type: 'assignment.rechecked', change, isNewTable: true });
-}
-
-/**
- * Runs before checking a decision made at `decidedAt`. If the offer no longer fit the work item by then, it ends first.
- * A later change doesn't void the decision, and is left to the router. If Ann accepts at 10:00, an edit at 9:59 can
- * end her offer, but one at 10:01 can't.
- *
- * `markUnmatched` has the router read the work item and match it again. `markMatched` records the change as handled.
- */
-export function rematchBeforeDecision(
-  transition: AssignmentTransition,
-  context: RematchContext,
-  decidedAt: Instant,
-): AssignmentTransition {
-  const { rules, item } = context;
-  const change = changeOf(transition, context);
-  if (change === undefined || item === undefined) return transition;
-  const isApprovalChange = change.what === 'approval';
-  const what = isApprovalChange ? 'approval' : undefined;
-  const markedForRouter = markUnmatched(transition, {
-    at: isApprovalChange ? change.at : transition.next.item.updatedAt,
-    what,
-  });
-  // Only an edit has a time that can be compared with the decision's.
-  const isEdit = change.what !== 'rules' && !isApprovalChange;
-  if (isEdit && change.at > decidedAt) return markedForRouter;
-
-  const notYet = overridesNotYet(transition.next) ? undefined : rules.switched.notYet(item);
-  if (notYet !== undefined) return deferUntilReady(markedForRouter, rules.version, notYet);
-  const rematched = rematch(transition, context);
-  if (nomineeOf(rematched.next) !== undefined) return markMatched(rematched, context);
-  // No offer is left. Redo the match on the marked copy, so that the router reads Jira before it picks the next person.
-  return rematch(markedForRouter, context);
 }
 
 /** Whether the applied rule is still the one that matches, and still asks the same people. */

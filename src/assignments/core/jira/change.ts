@@ -102,6 +102,12 @@ export function changeOf(
   return unmatched && { what: unmatched.what ?? 'other', at: unmatched.at };
 }
 
+/** Whether the rules or an approval have changed since the last match. Unlike an edit, neither says when it did. */
+export function hasUntimedChange({ matched, routing }: Assignment, rules: RulesInForce, item: ItemFacts): boolean {
+  if ((matched ?? routing)?.table !== rules.version) return true;
+  return changedAmong(matched?.checksums, checksumsIn(rules, item)).includes(APPROVALS);
+}
+
 /**
  * The edit that has brought the work item under the rule that matches now. Undefined if the rule is the same as before,
  * or matches only because it was published, so that neither publishing nor a read of unchanged work wakes anyone.

@@ -2,7 +2,7 @@ import { DAY_MS } from '../../../base/shared/durations';
 import type { Assignment, AssignmentChange } from '../../schema/assignment-schema';
 import { waitsForOthers } from '../assignment';
 import type { ItemFacts, RulesInForce } from '../choose/match';
-import { changeOf, editToNewRule } from '../jira/change';
+import { changeOf, editToNewRule, type MatchContext } from '../jira/change';
 import type { Roster } from '../review';
 import { type AssignmentTransition, set, startSearch } from '../transition';
 import { askAnew, resumeOrdinaryWork, stopPaging } from './ask';
@@ -30,10 +30,16 @@ export function trackUrgent(
   const match = rules.switched.match(item);
   if (match !== undefined && asksPersonOnCall(match.rule))
     return trackOnCallWork(transition, { rules, item, match }, roster);
+  return trackOrdinaryWork(transition, { rules, item, match });
+}
+
+/** The work item was just read, and no rule asks the person on call about it. */
+export function trackOrdinaryWork(transition: AssignmentTransition, context: MatchContext): AssignmentTransition {
+  const { rules, item } = context;
   const ended = endUrgency(transition, rules, item);
   return urgentStateOf(transition.next) === 'over' || ended.next.urgent === undefined
     ? ended
-    : resumeOrdinaryWork(ended, rules, changeOf(transition, { rules, item, match }));
+    : resumeOrdinaryWork(ended, rules, changeOf(transition, context));
 }
 
 function setState(transition: AssignmentTransition, urgent: Assignment['urgent']): AssignmentTransition {
