@@ -84,6 +84,16 @@ it.each<[readonly (keyof typeof EVENTS)[], string]>([
   ).toBe(measures);
 });
 
+it('leaves work in its pool if a rule in shadow mode would choose another', () => {
+  const samplesWith = (...dryRun: readonly AssignmentEvent[]) => {
+    const events = [EVENTS.created, EVENTS.offered, EVENTS.accepted, ...dryRun, EVENTS.overridden, EVENTS.started];
+    const entries = events.map((event) => ({ at: NOW, event }));
+    return samplesOf(entries, NOW);
+  };
+
+  expect(samplesWith(EVENTS.asked, { ...EVENTS.shadow, pool: 'pool-2' })).toEqual(samplesWith());
+});
+
 it('counts a hand-over for the pool that had the work item', () => {
   const events = [
     EVENTS.assigned,

@@ -134,9 +134,10 @@ function stateAfter(state: ItemState, event: AssignmentEvent): ItemState {
   return state.pool === undefined ? { milestonesLeft: [] } : state;
 }
 
-function afterChoice({ milestonesLeft }: ItemState, { outcome, pool, why, isOnCall }: ResolvedEvent): ItemState {
-  if (outcome === 'shadow') return { milestonesLeft: [] };
-  const state = { milestonesLeft, pool, isOnCall: isOnCall ?? why === 'on-call' };
+function afterChoice(before: ItemState, { outcome, pool, why, isOnCall }: ResolvedEvent): ItemState {
+  // A dry run gives the work to no pool, and takes it from none.
+  if (outcome === 'shadow') return before.pool === undefined ? { milestonesLeft: [] } : before;
+  const state = { milestonesLeft: before.milestonesLeft, pool, isOnCall: isOnCall ?? why === 'on-call' };
   return outcome === 'assigned' ? markHeld(state) : state;
 }
 
