@@ -6,16 +6,13 @@ import type { ClickOutcome, SlackClicks, SlackRecord, UserAction } from '../../m
 import type { Connections } from '../../messaging/workspaces/connections';
 import type { SlackIdentity } from '../../site/people/trust';
 import type { SubjectAccess } from '../../site/subjects/access/access';
-import { SEEN_EARLIER } from '../core/content/seen';
 import type { Approval } from '../core/model';
 import { actorIdOf, textIn } from '../core/person-command';
 import { readersOf } from '../core/steps/steps';
-import { editMarkOf } from '../core/turns/vouching';
-import { hasChangedSinceShown } from '../notify/hidden';
 import { noticeOccurrence } from '../notify/keys';
 import { READING_FORMS } from '../notify/slack/actions';
 import { refused, undoneText } from '../notify/slack/answers';
-import { bookmarkIn, editMarkInList } from '../notify/slack/seen';
+import { bookmarkIn, editMarkIn } from '../notify/slack/seen';
 import type { ApprovalUpkeep } from '../process/upkeep';
 import type { SlackCommand } from '../schema/submission-schema';
 import type { Approvals } from '../store/approvals';
@@ -101,10 +98,8 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
   ): ReturnType<SlackRecord['commandFor']> {
     const isFromNotice = message?.kind === 'notice' || deletedRow !== undefined;
     if (!isFromNotice || isExternal(by)) return err(refused('not-found'));
-    // Without its row, Baton doesn't know which edits the message shows.
-    const showsEdits = message !== undefined && !message.hidden && !hasChangedSinceShown(stored.state, message);
-    const editMark = editMarkInList(block) ?? (showsEdits ? editMarkOf(stored.state) : SEEN_EARLIER);
-    // Such a message keeps its button. It can start one approval for each state of the record.
+    const editMark = editMarkIn(stored.state, { block, message });
+    // A message whose row is deleted keeps its button. It can start one approval for each state of the record.
     const notice = message === undefined ? stored.sequence : noticeOccurrence(message);
     const what = { type: REQUEST_AGAIN, by, notice, editMark };
     return ok({ what, isSlow: true, run: (id) => deps.requestAgain(stored, what, id) });

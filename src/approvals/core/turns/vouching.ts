@@ -125,7 +125,10 @@ const areNeeded = (approval: Approval, editors: readonly AccountId[], voucher: A
 
 /** Identifies the edits that a person has in view, including those that the approval ignores as minor. */
 export const editMarkOf = (approval: Approval): string =>
-  `${currentContent(approval).digest}.${approval.lastReadVersion?.digest ?? currentContent(approval).digest}`;
+  toEditMark(currentContent(approval).digest, approval.lastReadVersion?.digest);
+
+/** `lastReadDigest` differs from the content's digest after an ignored edit. */
+export const toEditMark = (digest: string, lastReadDigest = digest): string => `${digest}.${lastReadDigest}`;
 
 /**
  * Whether the subject has no edit that is new to the approval, and that it therefore can't have shown to anyone. `content`

@@ -1,6 +1,9 @@
 import type { UserAction } from '../../../messaging/bridge/engine';
+import { digestIn } from '../../core/content/baselines';
 import { SEEN_EARLIER, seenOf } from '../../core/content/seen';
 import type { Approval } from '../../core/model';
+import { editMarkOf, toEditMark } from '../../core/turns/vouching';
+import { hasChangedSinceShown } from '../hidden';
 
 /**
  * A decision must say which content the person saw. That mark, `seen`, travels to Slack and back in these forms:
@@ -61,8 +64,15 @@ const LIST_BLOCK = 'to-do:';
 /** A notice's button in App Home counts for the edits that App Home showed, and not for those in the notice. */
 export const listBlockId = (token: string, editMark = SEEN_EARLIER): string => blockIdOf(LIST_BLOCK + token, editMark);
 
-export const editMarkInList = (block: string | undefined): string | undefined =>
-  block?.startsWith(LIST_BLOCK) ? block.slice(block.indexOf('|') + 1) : undefined;
+/** Identifies the edits that the person had in view when they selected Request again. */
+export function editMarkIn(approval: Approval, { block, message }: Pick<UserAction, 'block' | 'message'>): string {
+  if (block?.startsWith(LIST_BLOCK)) return block.slice(block.indexOf('|') + 1);
+  // Without its row, Baton doesn't know which edits the message shows.
+  if (message === undefined || message.hidden) return SEEN_EARLIER;
+  if (!hasChangedSinceShown(approval, message)) return editMarkOf(approval);
+  // A move is a change too, but is no edit and redraws no message. So the content that the buttons name decides.
+  return toEditMark(digestIn(seenIn(approval, { block, message })));
+}
 
 /** The metadata of an answer's form names its question, because a message can be about several. */
 export const answerFormMetadata = (question: number): string => `question:${question}`;
