@@ -108,9 +108,13 @@ export function hoursOf(plan: Plan): WorkingHours {
 
 export const keepsWaiting = (step: PlannedStep | undefined): boolean => step?.deadline?.onExpiry === 'wait';
 
+/** Whether an edit excludes an approver only until the requester accepts it. */
+export const acceptsEdits = (step: PlannedStep | undefined): boolean =>
+  step?.exclude.includes('requester') === true && !step.exclude.includes('last-editor');
+
 /** Whether an approver who edits the page is still asked, so that they can object. */
 export function asksEditors(step: PlannedStep | undefined): boolean {
-  if (!step?.exclude.includes('requester') || step.exclude.includes('last-editor')) return false;
+  if (step === undefined || !acceptsEdits(step)) return false;
   const rules = step.quorum.type === 'any-of' ? step.quorum.rules : [step.quorum];
   return rules.some(({ type }) => ['all', 'percent', 'all-responded'].includes(type));
 }

@@ -253,6 +253,60 @@ describe.each(SUBJECT_KINDS)('an approver who edits a %s, in a step that exclude
   });
 });
 
+describe('the notice of an approver’s edit', () => {
+  const STUCK = 'Too few approvers';
+
+  async function openStuck(options: Options = ONLY_BEN) {
+    const payment = await openPayment('work-item', options);
+    await payment.edit('ben', 9500);
+    await payment.expectTurn('unblock', 'rita');
+    return payment;
+  }
+
+  it('lets the requester accept it after the work item has moved', async () => {
+    const payment = await openStuck();
+    await payment.moveToProject(payment.id, accountId('rita'), 'WARE');
+    await payment.wait();
+
+    await payment.press('rita', STUCK, 'request-again');
+    await payment.expectApprovalBy('ben');
+  });
+
+  it('accepts no later edit that it doesn’t show yet', async () => {
+    const payment = await openStuck();
+    payment.sandbox.faults.add([
+      { at: 'slack:chat.update', kind: 'rate-limited', retryAfterSeconds: 600, times: 1_000 },
+    ]);
+    await payment.edit('ben', 9900);
+
+    await payment.press('rita', STUCK, 'request-again');
+    expect(payment.read('rita')).toContain('was edited again');
+    await payment.expectTurn('unblock', 'rita');
+  });
+
+  it.each([
+    ['assignee', 'requester'],
+    ['requester', 'assignee'],
+  ])('doesn’t ask to accept the assignee’s edit, if the step excludes the %s and the %s', async (...exclude) => {
+    const payment = await openPayment('work-item', { ...ONLY_BEN, exclude });
+    await payment.assignItem(payment.id, accountId('ben'), accountId('ben'));
+    await payment.wait();
+    await payment.edit('ben', 9500);
+
+    await payment.expectTurn('unblock', 'rita', 'ada');
+    expect(payment.read('rita')).not.toContain('their approval can count');
+    expect(payment.read('ada')).toContain('Approval stuck');
+  });
+
+  it('goes only to the requester, also if the step excludes the assignee', async () => {
+    const payment = await openStuck({ ...ONLY_BEN, exclude: ['assignee', 'requester'] });
+    expect(payment.read('ada')).toBe('');
+
+    await payment.press('rita', STUCK, 'request-again');
+    await payment.expectApprovalBy('ben');
+  });
+});
+
 describe('the editors of a work item', () => {
   it('leave out a person who changed only what isn’t watched, or only white space', async () => {
     const payment = await openPayment('work-item', ONLY_BEN);

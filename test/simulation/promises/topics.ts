@@ -1,7 +1,7 @@
 import { accountOf, handleOf, PAGE_OWNER } from '../cast';
 import { historyOf } from '../history';
 import { hasWritten } from '../invariants/edits';
-import { asksEditors } from '../plan';
+import { acceptsEdits, asksEditors } from '../plan';
 import type { StoredEntry } from '../records';
 import { OWNER } from '../world-log';
 import { type Case, type Evidence, nameOf, requestersSince } from './evidence';
@@ -154,7 +154,7 @@ function unblockersOf(scene: Scene): readonly string[] {
   ];
   const lacksEditors =
     editors.some((id) => hasWritten({ day, plan: each.plan }, handleOf(id), entry.at)) &&
-    each.plan.steps[Number(step)]?.exclude.join() === 'requester' &&
+    acceptsEdits(each.plan.steps[Number(step)]) &&
     editors.some((id) => id !== requester);
   const vouchers = [requester, ...earlierRequestersOf(scene)].filter(
     (id) => editors.some((editor) => editor !== id) && noticesTo(each, 'deadlock', id).length > 0,

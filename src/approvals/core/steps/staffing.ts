@@ -108,9 +108,12 @@ export function barredBy(
   const { exclude, involved } = context;
   const editors = exclude.includes('last-editor') ? unapprovedEditorsOf(context) : [];
   const barred = new Map<AccountId, StepExclusion>(editors.map((id) => [id, 'last-editor']));
+  // An editor counts as a requester only until their edit is accepted, so a reason that outlasts that is the one to keep.
+  const isOnlyForEdit = (id: AccountId): boolean =>
+    barred.get(id) === 'requester' && id !== context.requester && unapprovedEditorsOf(context).includes(id);
   for (const because of exclude.filter((exclusion) => exclusion !== 'earlier-deciders')) {
     const people = because === 'requester' ? requestersOf(context) : [involved[because]];
-    for (const id of people) if (id !== undefined && !barred.has(id)) barred.set(id, because);
+    for (const id of people) if (id !== undefined && (!barred.has(id) || isOnlyForEdit(id))) barred.set(id, because);
   }
   return barred;
 }

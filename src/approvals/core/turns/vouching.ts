@@ -2,7 +2,7 @@ import { type AccountId, accountsAmong, type PersonId } from '../../../base/shar
 import type { Fingerprint } from '../../../site/subjects/core/model';
 import { currentContent, currentFingerprint } from '../approval';
 import { editsIn } from '../content/own-writes';
-import type { Approval, Step } from '../model';
+import type { Approval, ExcludedPerson, Step } from '../model';
 import { answersAsEditor } from '../steps/editor-answers';
 import { areEnough, isVetoed } from '../steps/quorum';
 import { actingRequester, requestersOf, unapprovedEditorsOf } from '../steps/stand-in';
@@ -23,14 +23,18 @@ import { asksAsRequester, type PassiveEditor, passiveEditorsOf } from './passive
 export function blockingEditorsIn(approval: Approval, step: Step): readonly AccountId[] {
   if (!isStuckForLackOfPeople(step) || isVetoed(step)) return [];
   const excluded = [
-    ...step.excluded.filter(({ because }) => because !== 'inactive'),
-    ...step.approvers.filter(({ barred }) => barred !== undefined && barred !== 'inactive'),
+    ...step.excluded.filter(({ because }) => isFromEditing(because)),
+    ...step.approvers.filter(({ barred }) => isFromEditing(barred)),
   ].filter(({ id }) => isExcludedForEdit(approval, step, id));
   const asked = currentApprovers(step).filter(({ barred }) => !barred);
   const editors = accountsAmong([...new Set([...excluded, ...asked.filter(answersAsEditor)].map(({ id }) => id))]);
   const everyone = [...new Set([...asked.map(({ id }) => id), ...editors])];
   return areEnough(step.quorum, everyone, vacatedIn(step).length) ? editors : [];
 }
+
+/** An editor who is also excluded as the assignee, for example, stays excluded once their edit is accepted. */
+const isFromEditing = (because: ExcludedPerson['because'] | undefined): boolean =>
+  because === 'requester' || because === 'last-editor';
 
 /** Whether too few approvers are left, and this person's asking again would make the editors' consent count. */
 export function mayVouch(approval: Approval, person: PersonId): boolean {
