@@ -184,9 +184,9 @@ export function standingEscalationsOf(assignment: Assignment): readonly Ask[] {
   const last = asks.findLast(({ kind }) => kind === 'escalation');
   // After a change of the work item, another rule may apply, which the question wasn't about.
   if (last?.endedBy !== undefined) return [];
-  return asks.filter(
-    ({ round, to, isRepeated }) => round === last?.round && !isRepeated && leadsOf(routing).includes(to),
-  );
+  // A lead who has gone away is still in charge, and no event would remove their buttons.
+  const inCharge = [routing?.lead, ...leadsOf(routing)];
+  return asks.filter(({ round, to, isRepeated }) => round === last?.round && !isRepeated && inCharge.includes(to));
 }
 
 export const isStandingEscalation = (assignment: Assignment, round: number, reader: AccountId | undefined): boolean =>

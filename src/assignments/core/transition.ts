@@ -331,9 +331,11 @@ export function assignHolder(
 
 /** Asks the lead, or all of their stand-ins, in one round. The first answer settles it for everyone. */
 export function askLeads(transition: AssignmentTransition, kind: Ask['kind']): AssignmentTransition {
-  const replaced = kind === 'escalation' ? standingEscalationsOf(transition.next) : [];
+  const leads = leadsOf(transition.next.routing);
+  const standing = kind === 'escalation' ? standingEscalationsOf(transition.next) : [];
+  const replaced = standing.filter(({ to }) => leads.includes(to));
   const marked = patchAsks(transition, (message) => replaced.includes(message), { isRepeated: true });
-  return leadsOf(transition.next.routing).reduce((asking, to) => ask(asking, kind, to), marked);
+  return leads.reduce((asking, to) => ask(asking, kind, to), marked);
 }
 
 /** Asks the lead to choose an assignee. */

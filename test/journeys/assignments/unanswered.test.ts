@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { PEOPLE } from '../../support/story';
+import { DAY_MS } from '../../../src/base/shared/durations';
+import { accepted, PEOPLE } from '../../support/story';
 import { openWorkStory, type WorkStory } from '../../support/work-story';
 
 /** Ben, who is the whole pool, misses his offer. Ada doesn't decide, and Baton has just asked him again. */
@@ -37,6 +38,20 @@ describe.each([
     await story.hours(4);
     expect(story.read('ada').map((words) => words.split(':')[0])).toEqual(['Asked again', 'Assignee needed']);
   });
+});
+
+it('lets the lead assign from her message after she has gone away', async () => {
+  const story = await givenNewRound(1);
+  const from = story.sandbox.clock.now();
+  const absence = { from, until: from + DAY_MS, definitions: 'all', to: [PEOPLE.cleo.accountId] };
+  accepted(await story.own('delegations/save', 'ada', absence));
+  const [id = ''] = await story.search('summary ~ "Cart"', PEOPLE.ada.accountId);
+  await story.labelItem(id, PEOPLE.ada.accountId, { add: 'checked' });
+  await story.settle(15);
+
+  await story.answer('ada', 'assign', { other: PEOPLE.cleo.slack });
+
+  expect(await story.search(`assignee = "${PEOPLE.cleo.accountId}"`, PEOPLE.ada.accountId)).toContain(id);
 });
 
 it('says that an offer ran out, also after a colleague has accepted', async () => {
