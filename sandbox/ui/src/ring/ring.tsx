@@ -1,5 +1,5 @@
 import { type MouseEvent, type ReactElement, useEffect, useRef, useState } from 'react';
-import { type NextControl, nextControl, type RingTarget, visibleBoxOf } from './targets';
+import { bringIntoSight, type NextControl, nextControl, type RingTarget, visibleBoxOf } from './targets';
 
 /** Frames load, grow, and open menus without telling the page, so the ring keeps looking. */
 const LOOK_MS = 150;
@@ -69,7 +69,7 @@ export function Ring({ path, onLost }: Props): ReactElement {
   }, [path, onLost]);
 
   function goThere(): void {
-    ringed.current?.scrollIntoView({ block: 'center' });
+    if (ringed.current !== undefined) bringIntoSight(ringed.current);
     // A menu closes when its field loses the focus.
     if (ringed.current?.role !== 'option') ringed.current?.focus();
   }

@@ -92,3 +92,11 @@ export function visibleBoxOf(control: HTMLElement): DOMRect | undefined {
   box.y += y + frame.clientTop;
   return isOnTop(frame) ? box : undefined;
 }
+
+export function bringIntoSight(control: HTMLElement): void {
+  control.scrollIntoView({ block: 'center' });
+  // A menu has a fixed position in its frame, so scrolling to its option can leave the page where it is.
+  const frameTop = control.ownerDocument.defaultView?.frameElement?.getBoundingClientRect().top ?? 0;
+  const bottom = frameTop + control.getBoundingClientRect().bottom;
+  if (bottom > innerHeight) scrollBy(0, bottom - innerHeight / 2);
+}
