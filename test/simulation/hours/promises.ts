@@ -4,7 +4,7 @@ import type { Evidence, Kind } from '../promises/evidence';
 import { type StoredRow, waitsForReader } from '../records';
 import { timingOf } from './kinds';
 import { isAtWork, localTimeOf, nextWorkingMoment, type WorkingHours } from './local-time';
-import { exceptionAt, type Scheduled, scheduledIn } from './scheduled';
+import { ALL_HOURS, exceptionAt, type Scheduled, scheduledIn } from './scheduled';
 
 /** The sweep's interval, and the seconds in which a message is on its way. */
 const LAG_MS = 5.5 * MINUTE_MS;
@@ -27,6 +27,8 @@ function arrivalPromises(message: Scheduled, evidence: Evidence): string[] {
   if (arrivedAt === undefined) return [];
   const mayGoAt = (at: number) => isAtWork(hours, at) || exceptionAt(message, at, evidence) !== undefined;
   if (mayGoAt(arrivedAt) || mayGoAt(arrivedAt - LAG_MS) || isRepeatedAttempt(message, mayGoAt)) return [];
+  // Such a reminder doesn't wait, even if a jump of the clock delays it beyond its deadline.
+  if (exceptionAt(message, message.row.createdAt, evidence) === ALL_HOURS) return [];
   return [`${name} arrived outside working hours, at ${localTimeOf(hours.zone, arrivedAt)} in ${hours.zone}`];
 }
 

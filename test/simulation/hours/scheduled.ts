@@ -25,6 +25,8 @@ export type Scheduled = {
 const MODERATOR_ROUNDS = 1_000_000;
 const LAST_CALL_WITHIN_MS = 2 * HOUR_MS;
 
+export const ALL_HOURS = 'a deadline that counts all hours';
+
 export const scheduledIn = (evidence: Evidence): readonly Scheduled[] =>
   evidence.cases.flatMap((each) =>
     each.rows.flatMap((row) => {
@@ -76,7 +78,7 @@ export function exceptionAt({ each, hours, causes }: Scheduled, at: number, { da
     return brokenOf({
       'the last call': step.deadline.onExpiry === 'approve' && dueAt - cause.at <= LAST_CALL_WITHIN_MS,
       'an extended deadline': entries.some((entry) => isExtensionWith(cause, entry)),
-      'a deadline that counts all hours': countsAllHours && at < dueAt,
+      [ALL_HOURS]: countsAllHours && at < dueAt,
       'a step that is about to close': !keepsWaiting(step) && dueAt - nextWorkingMoment(hours, at) < HOUR_MS,
     });
   })[0];
