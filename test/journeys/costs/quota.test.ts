@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { afterEach, describe, expect, it } from 'vitest';
+import { REAL_DURATIONS } from '../../../sandbox/forge/durations';
 import { FAILED } from '../../../src/messaging/bridge/words';
 import { openApi } from '../../support/api-client';
 import { wordsOf } from '../../support/slack-reading';
@@ -208,6 +209,22 @@ describe('during a pause', () => {
     expect(
       await story.sandbox.automate({ action: 'start-approval', inputs, accountId: PEOPLE.ada.accountId }),
     ).toMatchObject({ errors: [`${PAUSED} Run the rule again then.`] });
+  });
+
+  it('the workflow rule ends its own write before it reports the pause', async () => {
+    const definitionId = await pausedWithApproval();
+    const { jira, faults } = story.sandbox;
+    jira.setValidators({ project: 'SHOP', transition: '21' }, [
+      { module: 'approval-gate', configuration: { definitionId } },
+    ]);
+    await story.openHome('ben');
+    story.sandbox.setDurations(REAL_DURATIONS);
+    faults.add([{ at: 'kvs:batch/set', kind: 'delay', delayMs: 2_000 }]);
+
+    expect(JSON.stringify(await story.move('SHOP-1', PEOPLE.dev.accountId, '21'))).toContain(PAUSED);
+
+    const check = story.sandbox.invocations().findLast((each) => each.function === 'gate-check');
+    expect(check?.ms).toBeGreaterThanOrEqual(2_000);
   });
 
   it('the web API returns 503 with Retry-After, and accepts the same request afterward', async () => {
