@@ -12,7 +12,7 @@ export const upkeepTask = defineTask(
   z.object({ type: z.literal('upkeep'), upkeep: z.union([approval, z.array(approval)]) }),
 );
 
-/** Looks up the approvers of these approvals again, because someone's delegations have changed. */
+/** Looks up the approvers of these approvals again, because a person has left, or their delegations have changed. */
 export const approversTask = defineTask(z.object({ type: z.literal('approvers'), approvers: z.array(approval) }));
 
 /**

@@ -148,7 +148,8 @@ type SnapshotAccess = {
   /** The requests of the people who are awaited, and a fresh check of whether such a reader can still respond. */
   readonly awaitedAccess?: {
     requests(): readonly PlannedNotification[];
-    fetchAccess(request: PlannedNotification): Promise<Access>;
+    /** The engine deals with a `deactivated` reader, so delivery reports nothing about them. */
+    fetchAccess(request: PlannedNotification): Promise<Access | 'deactivated'>;
   };
   /** The notice to send, once, if the reader of this request cannot open the subject. */
   accessNoticeFor?(request: PlannedNotification): PlannedNotification | undefined;

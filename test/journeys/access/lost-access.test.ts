@@ -127,3 +127,23 @@ it.each<[string, (story: Story) => void, boolean]>([
 
   expect(adasNotices(story).join()).not.toContain('couldn’t open');
 });
+
+it.each([
+  ['work item', SHOP_1],
+  ['page', RETURN_POLICY],
+])('reports a stuck step on a %s if the approver left just before the request', async (_kind, place) => {
+  const story = await openStory();
+  onTestFinished(() => story.sandbox.close());
+  // An earlier request leaves Ben's account in the cache as active.
+  await story.define('Earlier', [step(['ben'])]);
+  await story.start('Earlier', { place, by: 'dev' });
+  await story.define('Review', [step(['ben'])]);
+  await story.hours(2);
+  story.sandbox.jira.setActive(BEN, false);
+
+  await story.start('Review', { place });
+  await story.settle(2);
+
+  expect(adasNotices(story)).toEqual([expect.stringMatching(/^\w+ stuck/)]);
+  expect(await inHealth(story)).toEqual([]);
+});

@@ -1,7 +1,5 @@
 import type { Store } from '../../../base/ports';
 import { isExternal, type PersonId } from '../../../base/shared/brand';
-import type { SubjectAccess } from '../../../site/subjects/access/access';
-import type { Subject } from '../../../site/subjects/core/model';
 import type { Notification, PlannedNotification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
 import { isDueAgain } from '../../core/obsolete';
@@ -11,7 +9,7 @@ import { needsCopy } from '../sending/email-copies';
 import { type NotificationStore, notificationKey } from '../store';
 import { noteHiddenRequests } from './hidden-requests';
 
-type Deps = { store: Pick<Store, 'getMany' | 'setMany'>; notifications: NotificationStore; access: SubjectAccess };
+type Deps = { store: Pick<Store, 'getMany' | 'setMany'>; notifications: NotificationStore };
 
 /** An open request whose reader may lack access, and the notice that reports its reader's missing access. */
 type HiddenRequest = { readonly row: Notification; readonly reader: PersonId; readonly notice: PlannedNotification };
@@ -21,7 +19,7 @@ type HiddenRequest = { readonly row: Notification; readonly reader: PersonId; re
  * have to be sent. `unconfirmed` are the requests whose readers may have access after all.
  */
 export async function prepareAccessNotices(
-  { store, notifications, access }: Deps,
+  { store, notifications }: Deps,
   snapshot: Snapshot,
   delivered: readonly (Notification | undefined)[],
 ): Promise<{ readonly notices: readonly PlannedNotification[]; readonly unconfirmed: ReadonlySet<string> }> {
@@ -37,12 +35,13 @@ export async function prepareAccessNotices(
   const notices = requests.map(({ notice }) => notice);
   const findStored = notifications.existing(record, await store.getMany(notifications.refsTo(record, notices)));
   const noticesToSend = new Map<string, PlannedNotification>();
-  for (const { row, reader, notice } of requests) {
+  for (const request of requests) {
+    const { row, notice } = request;
     const key = notificationKey(record, notice);
     const stored = findStored(notice);
     if (noticesToSend.has(key)) continue;
 
-    const decision = await prepareNotice({ notifications, access }, snapshot, { subject, reader, stored });
+    const decision = await prepareNotice(notifications, snapshot, request, stored);
     if (decision === 'send') noticesToSend.set(key, notice);
     if (decision === 'unconfirmed') unconfirmed.add(row.key);
   }
@@ -51,15 +50,18 @@ export async function prepareAccessNotices(
 
 /** Decides whether a notice has to be delivered. If its `stored` row was suppressed and is needed again, revives it. */
 async function prepareNotice(
-  { notifications, access }: Omit<Deps, 'store'>,
+  notifications: NotificationStore,
   snapshot: Snapshot,
-  { subject, reader, stored }: { subject: Subject; reader: PersonId; stored: Notification | undefined },
+  { row, reader }: HiddenRequest,
+  stored: Notification | undefined,
 ): Promise<'send' | 'skip' | 'unconfirmed'> {
   const isAlreadyHandled = stored !== undefined && !isDueAgain(stored, snapshot);
   // An earlier run may have crashed after sending the notice and before sending its email copy.
   if (isAlreadyHandled) return needsCopy(stored) ? 'send' : 'skip';
   // The subject is also hidden when the product gives no answer, so check that the reader really has no access.
-  if (!isExternal(reader) && (await access.fetchAccess(subject, reader)) !== 'no') return 'unconfirmed';
+  const access = isExternal(reader) ? 'no' : await snapshot.awaitedAccess?.fetchAccess(row);
+  if (access === 'deactivated') return 'skip';
+  if (access !== 'no') return 'unconfirmed';
   if (stored !== undefined) await notifications.replace(revive(stored));
   return 'send';
 }

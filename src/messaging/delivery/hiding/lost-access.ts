@@ -59,7 +59,8 @@ export async function recheckAccess(
     // This request already hides its subject, and its next update checks again.
     if (accessIn(request) === 'no' && !request.isAccessLost) return [];
     const access = (await awaitedAccess?.fetchAccess(request)) ?? 'unknown';
-    if (access === 'unknown' || (access === 'yes' && !request.isAccessLost)) return [];
+    if (access === 'unknown' || access === 'deactivated') return [];
+    if (access === 'yes' && !request.isAccessLost) return [];
     return [await saveAccess(notifications, request, access === 'no' || undefined)];
   });
   return checked.flat();
