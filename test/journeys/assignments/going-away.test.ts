@@ -1,7 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
 import type { LeaveView } from '../../../src/assignments/on-call/absence/contract';
 import { buildGoingAwayContent } from '../../../src/assignments/on-call/absence/message';
 import { toAccountId } from '../../../src/base/shared/brand';
+import { confirming } from '../../support/confirming';
 import { account, berlin, openHelpDesk, slackUser } from '../../support/help-desk';
 import { actionsOf, wordsOf } from '../../support/slack-reading';
 import { utcDay } from '../../support/spread-team';
@@ -85,6 +87,46 @@ describe('unstarted work', () => {
     expect(offersToHandOver()).toEqual([expect.not.stringContaining('Refund is missing')]);
   });
 
+  it('is listed anew if one work item takes the place of another', async () => {
+    const later = await desk.report({ summary: 'Refund is missing' });
+    await goAway('from wednesday until friday');
+
+    await desk.after(desk.story.editItem(later, account('eva'), { assignee: { accountId: account('ana') } }));
+    await desk.sandbox.jira.start(id, account('ana'));
+    await minutes(65);
+
+    expect(offersToHandOver()).toEqual([expect.stringContaining('Refund is missing')]);
+    expect(offersToHandOver().join()).not.toContain('Voucher');
+  });
+
+  it('loses its button while Baton can’t open it', async () => {
+    await goAway('from friday until 28 dec');
+
+    desk.sandbox.jira.restrict(id, { users: [account('ana'), account('eva')] }, account('eva'));
+    await minutes(26 * 60);
+
+    expect([absenceButtons(), await duties()]).toEqual([[], []]);
+  });
+
+  it('isn’t listed for a person who has left the pool that gave it to them', async () => {
+    await goAway('from wednesday until friday');
+    const pool = { name: 'Support', lead: account('lea'), people: [{ id: account('bert') }] };
+
+    accepted(await confirming((shown) => desk.call('lea', 'pools/save', { id: poolId, version: 1, pool, ...shown })));
+
+    expect(await duties()).toEqual([]);
+  });
+
+  it('stays with a person who has lost access to it, and the answer says why', async () => {
+    await goAway('from wednesday until friday');
+
+    desk.sandbox.jira.restrict(id, { users: [account('eva'), APP_ACCOUNT.accountId] }, account('eva'));
+
+    expect(await desk.press('ana', 'hand-over-work')).toContain(
+      'Baton couldn’t confirm that you can open 1 work item, so it stays with you. Ask your lead.',
+    );
+  });
+
   it('keeps its button only in the newer message if the absence gets other dates', async () => {
     await goAway('until friday');
     await goAway('until 28 dec');
@@ -141,7 +183,7 @@ describe('unstarted work', () => {
   });
 
   it.each(['no', 'unknown'] as const)(
-    'appears only as a count in Slack if Jira’s access check returns “%s”',
+    'appears only as a count in Slack, without a button, if Jira’s access check returns “%s”',
     async (answer) => {
       const access = { fetchAccess: async () => answer };
 
@@ -151,6 +193,7 @@ describe('unstarted work', () => {
       });
 
       expect(JSON.stringify(content)).not.toContain('Voucher');
+      expect(content.buttons).toEqual([]);
     },
   );
 

@@ -76,7 +76,7 @@ export function createLeaveCalls({ clock, ids, correlation, jira, changes, going
       input: z.object({ poolId }),
       async run(input, { accountId, product = 'jira' }): Promise<Answer<string>> {
         const counts = await goingAway.handOver(accountId, input.poolId, { ...newCommand(), via: product });
-        return counts.offered === 0 && counts.left > 0
+        return counts.offered === 0 && counts.withoutAccess + counts.left > 0
           ? refused(handedOverText(counts))
           : answered(handedOverText(counts));
       },

@@ -8,7 +8,9 @@ import { err, type Result } from '../../../base/shared/result';
 import { type Absence, longAbsencesIn } from '../../../site/people/core/absence';
 import type { Delegations } from '../../../site/people/delegations';
 import type { RightsCheck } from '../../../site/subjects/access/rights';
-import { assignmentId, isStarted, isStopped, subjectOf } from '../../core/assignment';
+import { assignmentId, isStarted, subjectOf } from '../../core/assignment';
+import { refusalOf } from '../../core/decide';
+import { poolThatChose } from '../../core/execute';
 import type { ScheduleRefusal } from '../../core/on-call/command';
 import { availableAmong } from '../../core/on-call/coverage';
 import { leaveNoticesIn } from '../../core/on-call/leaves';
@@ -57,9 +59,16 @@ type ListedDuties = LeaveDuties & { readonly hasCover: boolean };
 /** Identifies an absence by any instant within it. */
 export type LeaveRef = { readonly person: AccountId; readonly pool: string; readonly during: Instant };
 
-/** `left` counts the work items that the person keeps, because of a refusal or because there were too many. */
-export type HandOverCounts = { readonly offered: number; readonly left: number };
+export type HandOverCounts = {
+  readonly offered: number;
+  /** The work items that the person keeps because they may lack access. Another try wouldn't help. */
+  readonly withoutAccess: number;
+  /** Those that they keep because of another refusal, or because there were too many. */
+  readonly left: number;
+};
 
+/** How many work items the message names. */
+export const LISTED_WORK = 10;
 const MAX_CONCURRENT = 4;
 /** Each work item takes several calls to Jira, and a page waits for all of them. */
 const MAX_HANDED_OVER = 25;
@@ -87,8 +96,9 @@ export function createLeaveHandOver({
   }
 
   /** Work that arrived with an assignee gets its pool only after their absence is saved, so the rules say which. */
-  async function loadUnstartedWork(person: AccountId): Promise<readonly PooledWork[]> {
-    const unstarted = (await queries.loadHeldWork(person)).map(({ state }) => state).filter(canHandOver);
+  async function loadUnstartedWork(person: AccountId, allPools: readonly Pool[]): Promise<readonly PooledWork[]> {
+    const held = (await queries.loadHeldWork(person)).map(({ state }) => state);
+    const unstarted = held.filter((assignment) => canHandOver(assignment, person, allPools));
     const loadRulesOnce = lazilyFor(loadRulesOf);
     return inParallel(MAX_CONCURRENT, unstarted, async (assignment) => {
       if (assignment.routing !== undefined) return { assignment, pool: assignment.routing.pool };
@@ -106,7 +116,8 @@ export function createLeaveHandOver({
   }
 
   async function loadDuties(person: AccountId): Promise<readonly LeaveDuties[]> {
-    const [allPools, unstarted] = await Promise.all([pools.loadAll(), loadUnstartedWork(person)]);
+    const allPools = await pools.loadAll();
+    const unstarted = await loadUnstartedWork(person, allPools);
     const dutiesByPool = await inParallel(MAX_CONCURRENT, allPools, (pool) =>
       loadDutiesInPool(person, pool, unstarted),
     );
@@ -136,11 +147,15 @@ export function createLeaveHandOver({
     return duties.find(({ pool, leave }) => pool.id === poolId && leave.from <= during && during < leave.until);
   }
 
-  async function handOverOne(person: AccountId, assignment: Assignment, cause: CommandId): Promise<boolean> {
+  async function handOverOne(
+    person: AccountId,
+    assignment: Assignment,
+    cause: CommandId,
+  ): Promise<keyof HandOverCounts> {
     const caller = await rights.checkRights(subjectOf(assignment), person);
-    if (!caller.ok) return false;
-    const command = { type: 'reassign', by: person, reason: REASON } as const;
-    return (await commands.handle(assignmentId(assignment.item.id), { caller: caller.value, command, cause })).ok;
+    if (!caller.ok) return 'withoutAccess';
+    const call = { caller: caller.value, command: handOverBy(person), cause };
+    return (await commands.handle(assignmentId(assignment.item.id), call)).ok ? 'offered' : 'left';
   }
 
   /** The members who are available from the first of the shifts to the last. */
@@ -196,13 +211,14 @@ export function createLeaveHandOver({
 
     /** Offers the person's unstarted work to the pool. They keep each work item until a colleague accepts it. */
     async handOver(person: AccountId, pool: string, cause: CommandId): Promise<HandOverCounts> {
-      const work = workIn(pool, await loadUnstartedWork(person));
+      const work = workIn(pool, await loadUnstartedWork(person, await pools.loadAll()));
       const results = await inParallel(MAX_CONCURRENT, work.slice(0, MAX_HANDED_OVER), async (assignment) =>
-        isTimeUp(clock) ? false : handOverOne(person, assignment, cause),
+        isTimeUp(clock) ? 'left' : handOverOne(person, assignment, cause),
       );
-      const offered = results.filter(Boolean).length;
+      const offered = results.filter((result) => result === 'offered').length;
+      const withoutAccess = results.filter((result) => result === 'withoutAccess').length;
       if (offered > 0) await changes.refresh(pool);
-      return { offered, left: work.length - offered };
+      return { offered, withoutAccess, left: work.length - offered - withoutAccess };
     },
 
     /** Asks a colleague to take all of the person's shifts in the absence, as one swap. */
@@ -219,13 +235,24 @@ export type LeaveHandOver = ReturnType<typeof createLeaveHandOver>;
 const workIn = (pool: string, work: readonly PooledWork[]): readonly Assignment[] =>
   work.filter((each) => each.pool === pool).map(({ assignment }) => assignment);
 
-/** Unstarted work can be handed over, unless Baton is already looking for someone else, or routing is turned off. */
-const canHandOver = (assignment: Assignment): boolean =>
-  !isStarted(assignment) && assignment.search === undefined && !isStopped(assignment);
+const handOverBy = (person: AccountId) => ({ type: 'reassign', by: person, reason: REASON }) as const;
 
-/** Differs whenever the message would have other counts or buttons. */
-const summaryOf = (duties: ListedDuties | undefined): string =>
-  duties === undefined ? '' : [duties.work.length, duties.shifts.length, duties.hasCover].join();
+/** Unstarted work can be handed over, unless Baton is already looking for someone else, or would refuse the command. */
+function canHandOver(assignment: Assignment, person: AccountId, allPools: readonly Pool[]): boolean {
+  if (isStarted(assignment) || assignment.search !== undefined) return false;
+  // Baton can't check anyone's access to a work item that is hidden from it.
+  if (assignment.postponed?.isHidden) return false;
+  const source = allPools.find(({ id }) => id === poolThatChose(assignment, person));
+  const hasLeftPool = source !== undefined && !source.members.some(({ id }) => id === person);
+  return refusalOf(assignment, { ...handOverBy(person), hasLeftPool }) === undefined;
+}
+
+/** Differs whenever the message would have other work items, counts, or buttons. */
+function summaryOf(duties: ListedDuties | undefined): string {
+  if (duties === undefined) return '';
+  const listed = duties.work.slice(0, LISTED_WORK).map(({ item }) => item.id);
+  return [duties.work.length, duties.shifts.length, duties.hasCover, ...listed.toSorted()].join();
+}
 
 function overallSpanOf(shifts: readonly TimeSpan[]): TimeSpan | undefined {
   const first = shifts[0];

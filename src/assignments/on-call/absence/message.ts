@@ -7,9 +7,8 @@ import { subjectOf } from '../../core/assignment';
 import { workItems } from '../../notify/words';
 import { onCallCatalog } from '../notify/catalog';
 import type { ScheduleContent } from '../notify/words';
-import type { HandOverCounts, LeaveDuties } from './going-away';
+import { type HandOverCounts, type LeaveDuties, LISTED_WORK } from './going-away';
 
-const LISTED_WORK = 10;
 const LISTED_SHIFTS = 5;
 const MAX_CONCURRENT = 4;
 
@@ -30,6 +29,8 @@ export async function buildGoingAwayContent(
     .map(({ from, until }) => phrase`You’re on call from ${{ at: from }} to ${{ at: until }}.`);
   const moreShifts = shifts.length - lines.length;
   const moreWork = work.length - listed.length;
+  // Reassigning takes access, which is checked here only for the first work items.
+  const mayHandOver = listed.length > 0 || work.length > subjects.length;
   if (moreShifts > 0) lines.push([plural(moreShifts, 'You have # more shift.', 'You have # more shifts.')]);
   if (shifts.length > 0 && !hasCover) lines.push([NO_COVER]);
   return {
@@ -39,18 +40,21 @@ export async function buildGoingAwayContent(
     }),
     list: listed.map((subject) => ({ subject, note: [] })),
     facts: listed.length > 0 && moreWork > 0 ? [`And ${moreWork} more`] : [],
-    buttons: [
-      ...(work.length > 0 ? (['hand-over-work'] as const) : []),
-      ...(hasCover ? (['ask-to-cover'] as const) : []),
-    ],
+    buttons: [...(mayHandOver ? (['hand-over-work'] as const) : []), ...(hasCover ? (['ask-to-cover'] as const) : [])],
   };
 }
 
-export function handedOverText({ offered, left }: HandOverCounts): string {
-  if (offered + left === 0) return 'You have no unstarted work left in this pool.';
+export function handedOverText({ offered, withoutAccess, left }: HandOverCounts): string {
+  if (offered + withoutAccess + left === 0) return 'You have no unstarted work left in this pool.';
   const sentences = [
     offered > 0 &&
       `Baton is offering ${workItems(offered)} to your colleagues. You stay the assignee until someone accepts.`,
+    withoutAccess > 0 &&
+      plural(
+        withoutAccess,
+        'Baton couldn’t confirm that you can open # work item, so it stays with you. Ask your lead.',
+        'Baton couldn’t confirm that you can open # work items, so they stay with you. Ask your lead.',
+      ),
     left > 0 && `Baton couldn’t reassign ${workItems(left)}. Try again, or ask your lead.`,
   ];
   return sentences.filter(Boolean).join(' ');
