@@ -1,15 +1,16 @@
 import { isAdmin, PEOPLE } from './cast';
-import { catchUp } from './catch-up';
+import { catchUp, finishOperations } from './catch-up';
 import { type Day, knownApprovals } from './day-log';
 import { present } from './happening';
 import { sendOrder, waitingPolls } from './oversight/lists';
 import type { Order } from './oversight/log';
-import { startPlan } from './panel';
+import { type Asked, isFault, startPlan } from './panel';
 import type { Plan } from './plan';
 import { waitingIn } from './polling';
 
 /** Longer than a message waits for its list. */
 export const LIST_WAIT_MS = 7 * 60_000;
+const MAX_TRIES = 4;
 
 /** Without a deadline, none of its messages is too urgent for a list. */
 const suitsBurst = ({ steps, direct }: Plan): boolean =>
@@ -31,11 +32,20 @@ export async function playBurst(day: Day): Promise<void> {
   await catchUp(day);
 }
 
+/** The requester tries again after a fault, because a few failed starts leave too few requests for a list. */
 export async function requestMany(day: Day, plan: Plan, count: number): Promise<void> {
-  for (let n = count; n > 0; n -= 1) {
-    // In a scenario no time passes by itself, and the promises tell the order of approvals by their start.
-    if (day.isScenario) day.stage.sandbox.clock.advance(100);
-    day.asked.push(await startPlan(day, { ...plan, requestId: `${plan.requestId}-burst-${n}` }));
+  let requests = Array.from({ length: count }, (_, n) => `${plan.requestId}-burst-${count - n}`);
+  for (let tries = 0; tries < MAX_TRIES && requests.length > 0; tries += 1) {
+    const sent: Asked[] = [];
+    for (const requestId of requests) {
+      // In a scenario no time passes by itself, and the promises tell the order of approvals by their start.
+      if (day.isScenario) day.stage.sandbox.clock.advance(100);
+      const asked = await startPlan(day, { ...plan, requestId });
+      day.asked.push(asked);
+      sent.push(asked);
+    }
+    await finishOperations(day);
+    requests = requests.filter((_, n) => isFault(sent[n]?.answer));
   }
   await catchUp(day);
 }

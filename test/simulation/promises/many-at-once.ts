@@ -9,6 +9,7 @@ import type { Evidence } from './evidence';
 import { countPromise, isUnsure } from './notices';
 
 const REQUEST = /^(Approval|Vote) (requested|still needed|overdue)/;
+const FIRST_REQUEST = /^(Approval|Vote) requested|^\d+ approvals need your/;
 
 export const emailedLists = ({ day }: Evidence) =>
   day.stage.sandbox.mail.accepted().filter(({ subject }) => LIST_TITLE.test(subject));
@@ -20,7 +21,10 @@ export const bulkActionsIn = ({ day }: Evidence): readonly Order[] =>
       id === CALM_ORDER && (sends[0]?.answer ?? []).filter(({ outcome }) => outcome === 'done').length > 4,
   );
 
-/** One action sends no one more than four messages. A list has more than three lines, and History agrees with what arrived. */
+/**
+ * One action sends no one more than four messages of a kind. A list has more than three lines, and History agrees with
+ * what arrived.
+ */
 export const manyAtOncePromises = (evidence: Evidence): string[] => [
   ...bulkActionsIn(evidence).flatMap((order) => PEOPLE.flatMap((handle) => actionPromise(evidence, order, handle))),
   ...evidence.lists
@@ -44,7 +48,12 @@ function actionPromise({ messages, day }: Evidence, { sends, id }: Order, handle
   const byEmail = day.stage.sandbox.mail
     .all()
     .flatMap(({ to, at, subject }) => (isTo(to, handle) ? [{ at, text: subject }] : []));
-  const count = Math.max(texts(inSlack).length, texts(byEmail).length);
+  // Remind looks a group up again, so a new member gets first requests beside their reminders.
+  const countsByKind = [inSlack, byEmail].map(texts).flatMap((all) => {
+    const firstRequests = all.filter(({ text }) => FIRST_REQUEST.test(text)).length;
+    return [firstRequests, all.length - firstRequests];
+  });
+  const count = Math.max(...countsByKind);
   return count > 4 ? [`many at once: ${handle} gets ${count} messages from ${id}`] : [];
 }
 
@@ -54,6 +63,12 @@ const isTo = (to: { address?: string; accountId?: string }, handle: string): boo
 const sizeIn = (title: string): number => Number(LIST_TITLE.exec(title)?.[1]);
 
 const namedIn = (titles: readonly string[]): number => titles.reduce((sum, title) => sum + sizeIn(title), 0);
+
+/** After the loss of its workspace, a row keeps its place in Slack, and only its transcript tells of the email. */
+function isInEmailedList({ list, status, progress, sent }: StoredRow): boolean {
+  if (status === 'fallen-back' && progress.reason === 'workspace-gone') return LIST_TITLE.test(String(sent?.text[0]));
+  return list !== undefined && !list.posted;
+}
 
 function listedPromises(evidence: Evidence, handle: string): string[] {
   const rows = evidence.records.rows.filter(({ recipient }) => recipient === accountOf(handle));
@@ -80,7 +95,7 @@ function listedPromises(evidence: Evidence, handle: string): string[] {
     ...promise(posted.map(firstTextOf), ({ list }) => list?.posted !== undefined, 'in Slack', strays.map(firstTextOf)),
     ...promise(
       emailed.map(({ subject }) => subject),
-      ({ list }) => list !== undefined && !list.posted,
+      isInEmailedList,
       'by email',
     ),
   ];
