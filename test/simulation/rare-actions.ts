@@ -15,12 +15,15 @@ import { attachOrDetach, remove } from './actions/products';
 import { readAndDecide } from './actions/reading';
 import { extendDueDate, removeApprover } from './actions/repairs';
 import { changeDirectRequest } from './actions/requests';
-import { runRule } from './actions/scripts';
+import { callApi, runRule } from './actions/scripts';
 import { answerConsent, beginConsent } from './actions/slack-app';
 
 /** The actions behind lines of the tally that random days are slow to reach. */
 const RARE_ACTIONS: Readonly<Record<string, readonly Action[]>> = {
+  'start by the web API': [callApi],
+  'repeated request of a script': [callApi],
   'start by an automation rule': [runRule],
+  'refused automation rule': [runRule],
   'decision in the dialog': [start, readAndDecide],
   'new list of attachments': [start, attachOrDetach],
   'removed text that an external approver had read': [start, readAfterEdits],

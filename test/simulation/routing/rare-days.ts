@@ -10,7 +10,7 @@ import { writeLate } from './actions/drift';
 import { close, emptyAssignee, move, remove, sendBack, startAccepted, startOffered, tamper } from './actions/jira';
 import { addOverride, removeOverride } from './actions/schedules';
 import { writeByApi } from './actions/scripts';
-import { leaveOrJoin, spaceInShadow, spaceOff } from './actions/teams';
+import { leaveOrJoin, poolInShadow, spaceInShadow, spaceOff } from './actions/teams';
 import { STATUS } from './plan';
 import type { Scenario, Step } from './scenario';
 import {
@@ -134,6 +134,7 @@ const RARE_DAYS: readonly RareDay[] = [
     rule: { name: 'All work in SHOP', acceptMinutes: 30 },
     steps: [create, spaceInShadow, create, waitAnHour],
   },
+  { lines: ['choice in a pool in shadow mode'], steps: [create, poolInShadow, create] },
   {
     lines: ['offer that moved on after a shift'],
     pool: TWO_SHIFTS,
