@@ -62,7 +62,9 @@ async function recheckAccess(
   { row, snapshot }: CheckedLine,
   isNew: boolean,
 ): Promise<Notification> {
-  const isUpToDate = !isNew && row.claim === undefined && row.shown >= snapshot.sequence;
+  // A title can change without an event, and another line's update would show it.
+  const showsLatest = row.shown >= snapshot.sequence && !snapshot.hasUnshownContent?.(row);
+  const isUpToDate = !isNew && row.claim === undefined && showsLatest;
   if (isUpToDate && !row.hidden) return row;
   // This claim isn't stored. It only tells the check whether to treat the line as a new message or as an update.
   const claimed = markClaimed(row, isNew ? 'post' : 'update', deps.clock.now());

@@ -228,6 +228,19 @@ describe('a line', () => {
     expect(JSON.stringify(list())).not.toContain('Secret');
   });
 
+  it('doesn’t get a new title that its reader may not see when another line changes', async () => {
+    site = await openManyRequests(FOUR);
+    await site.define('Lenient', [step(['ben'])], { terms: { changes: { onChange: 'ignore' } } });
+    await site.askInList(() => 'Lenient');
+    site.hide('Order 1');
+    await site.rename('Order 1', 'Secret Order 1');
+    await site.settle(1);
+
+    await approve('Order 2');
+
+    expect(JSON.stringify(list())).not.toContain('Secret');
+  });
+
   it('closes in every list of reminders, however old', async () => {
     await openList();
     const approvalIds = (await site.inbox('ben')).map(({ approvalId }) => approvalId);
