@@ -57,6 +57,8 @@ export const SITE_TRIALS: readonly Trial[] = [
 
       const fresh = await createSandbox({ world: WIDE_WORLD, log: () => {} });
       try {
+        // The stand-in parses its spaces when they are first read, which would count as the time of Baton's call.
+        expect(fresh.confluence.spaces().length).toBeGreaterThanOrEqual(WIKI_SPACES.length);
         fresh.setDurations(REAL_DURATIONS);
         const outcomes = await importItems(storyOf(fresh), sample);
         expect(outcomes.filter((outcome) => outcome !== 'same')).toEqual(Array(7).fill('new'));
