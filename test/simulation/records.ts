@@ -73,6 +73,7 @@ const approval = z.object({
   }),
 });
 const posted = z.object({ channel: z.string(), ts: z.string() });
+const mayBePosted = z.object({ posted: posted.optional() });
 const row = z.object({
   status: z.string(),
   dueAt: z.number(),
@@ -92,8 +93,8 @@ const row = z.object({
       .optional(),
     audience: z.object({ members: z.array(z.string()) }).optional(),
     lost: z.array(posted).default([]),
-    stranded: z.object({ slack: z.object({ posted: posted.optional() }) }).optional(),
-    list: z.object({ posted: posted.optional() }).optional(),
+    stranded: z.object({ slack: mayBePosted, list: mayBePosted.optional() }).optional(),
+    list: mayBePosted.optional(),
     lines: z.object({ members: z.array(z.tuple([z.string(), z.boolean()])) }).optional(),
     isCopy: z.boolean().default(false),
     hidden: z.boolean().default(false),

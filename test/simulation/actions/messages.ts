@@ -1,4 +1,4 @@
-import { ADMIN, APP, accountOf, nameOfPlace, OUTSIDERS, PEOPLE } from '../cast';
+import { ADMIN, APP, accountOf, nameOfPlace, OUTSIDERS, PEOPLE, type Place } from '../cast';
 import { catchUp, finishOperations } from '../catch-up';
 import { type Day, latestPolls, requestIdOf } from '../day-log';
 import { happens, here, limit, readersOf } from '../happening';
@@ -11,6 +11,7 @@ import type { Plan } from '../plan';
 import { recordsIn } from '../records';
 import { create, createSeveral } from '../routing/actions/jira';
 import { askSettings } from '../settings';
+import { labelKey } from '../world-log';
 import type { Action } from './action';
 
 const MAX_OUTAGES = 2;
@@ -153,7 +154,7 @@ export const resubmitWithNote: Action = {
       await happens(day, `${id} may not see ${nameOfPlace(place)}`, () => limit(day, place, { users }));
     }
     const by = stage.random.pick(readersOf(day, place));
-    await happens(day, `${by} changes a detail of ${nameOfPlace(place)}`, () => addDetail(stage, messages, place, by));
+    await changeDetail(day, place, by);
 
     const text = `The supplier made offer ${100 + messages.confidential.length}.`;
     messages.confidential.push({ kind: 'note', text, place, at: stage.now() });
@@ -165,3 +166,12 @@ export const resubmitWithNote: Action = {
     if (stage.random.chance(0.7)) await catchUp(day);
   },
 };
+
+/** The detail is a label, and a definition that shows labels also watches them. */
+const changeDetail = (day: Day, place: Place, by: string): Promise<void> =>
+  happens(day, `${by} changes a detail of ${nameOfPlace(place)}`, async () => {
+    const status = await addDetail(day.stage, day.messages, place, by);
+    const detail = day.messages.confidential.findLast(({ kind }) => kind === 'detail');
+    if (status < 300 && detail !== undefined) day.world.labelled.set(labelKey(place, detail.text), detail.at);
+    return status;
+  });

@@ -69,7 +69,7 @@ export function waitingPromises(evidence: Evidence): string[] {
   const now = evidence.day.stage.now();
   return evidence.records.rows.filter(waitsForReader).flatMap((row) => {
     const message = scheduled.find((each) => each.row === row);
-    if (message === undefined) return [`hours: ${row.kind} ${row.topic ?? ''} ${row.key} waits, and isn’t scheduled`];
+    if (message === undefined) return unscheduledPromise(row, evidence);
     const exception = exceptionAt(message, now, evidence);
     if (exception !== undefined) return [`hours: ${message.name} waits in spite of ${exception}`];
     const isDueAtStartOf = (hours: WorkingHours) =>
@@ -82,6 +82,18 @@ export function waitingPromises(evidence: Evidence): string[] {
     ];
   });
 }
+
+function unscheduledPromise(row: StoredRow, evidence: Evidence): string[] {
+  if (isReplacedReminder(row, evidence)) return [];
+  return [`hours: ${row.kind} ${row.topic ?? ''} ${row.key} waits, and isn’t scheduled`];
+}
+
+/** A reminder by hand that was held up until the next one is never sent, so its row keeps no one waiting. */
+const isReplacedReminder = ({ kind, approvalId, step, round }: StoredRow, { cases }: Evidence): boolean =>
+  kind === 'reminder' &&
+  cases
+    .flatMap(({ kept, entries }) => (kept.key === approvalId ? entries : []))
+    .some(({ event }) => event.type === 'step.reminded' && event.step === step && Number(event.number) > round);
 
 const countOf =
   (fits: (message: Scheduled) => boolean): Kind[2] =>

@@ -64,6 +64,9 @@ const sizeIn = (title: string): number => Number(LIST_TITLE.exec(title)?.[1]);
 
 const namedIn = (titles: readonly string[]): number => titles.reduce((sum, title) => sum + sizeIn(title), 0);
 
+const isInPostedList = ({ list, stranded }: StoredRow): boolean =>
+  (list?.posted ?? stranded?.list?.posted) !== undefined;
+
 /** After the loss of its workspace, a row keeps its place in Slack, and only its transcript tells of the email. */
 function isInEmailedList({ list, status, progress, sent }: StoredRow): boolean {
   if (status === 'fallen-back' && progress.reason === 'workspace-gone') return LIST_TITLE.test(String(sent?.text[0]));
@@ -92,7 +95,7 @@ function listedPromises(evidence: Evidence, handle: string): string[] {
   const strays = posted.filter((seen) => isStray(evidence.day.stage.sandbox, seen));
   const emailed = emailedLists(evidence).filter(({ to }) => isTo(to, handle));
   return [
-    ...promise(posted.map(firstTextOf), ({ list }) => list?.posted !== undefined, 'in Slack', strays.map(firstTextOf)),
+    ...promise(posted.map(firstTextOf), isInPostedList, 'in Slack', strays.map(firstTextOf)),
     ...promise(
       emailed.map(({ subject }) => subject),
       isInEmailedList,
