@@ -278,6 +278,17 @@ describe('shifts', () => {
     expect(absenceButtons()).toEqual(['hand-over-work']);
   });
 
+  it('are listed with their new times once a colleague has taken a part', async () => {
+    const part = { poolId, from: '2026-12-16T00:00', until: '2026-12-17T12:00', person: account('chloe') };
+
+    accepted(await desk.call('lea', 'schedule/override', part));
+    await minutes(65);
+
+    const [{ shifts }] = await duties();
+    expect(shifts[0].from).toBeGreaterThan(Date.parse('2026-12-17'));
+    expect(offersToHandOver()).toEqual([expect.stringContaining(`on call from <!date^${shifts[0].from / 1000}^`)]);
+  });
+
   it('have no button while no colleague is available for all of them', async () => {
     for (const name of ['bert', 'chloe']) await desk.type(name, 'away from thursday for 1 day');
     await minutes(1);

@@ -67,8 +67,9 @@ export type HandOverCounts = {
   readonly left: number;
 };
 
-/** How many work items the message names. */
+/** How many work items and shifts the message names. */
 export const LISTED_WORK = 10;
+export const LISTED_SHIFTS = 5;
 const MAX_CONCURRENT = 4;
 /** Each work item takes several calls to Jira, and a page waits for all of them. */
 const MAX_HANDED_OVER = 25;
@@ -185,7 +186,7 @@ export function createLeaveHandOver({
     async announce(who: AccountId): Promise<void> {
       for (const duties of await loadDuties(who)) {
         const { pool, leave } = duties;
-        const summary = summaryOf(await checkCover(duties));
+        const summary = summaryOf(await checkCover(duties), clock.now());
         await changes.handle(pool.id, { type: 'announce-leave', who, leave, summary });
       }
     },
@@ -196,7 +197,7 @@ export function createLeaveHandOver({
      */
     async prepareMessage(pool: string, notice: LeaveNotice): Promise<ListedDuties | undefined> {
       const duties = await loadListedDuties(pool, notice);
-      const summary = summaryOf(duties);
+      const summary = summaryOf(duties, clock.now());
       if (summary !== notice.summary) await changes.handle(pool, { type: 'correct-leave', id: notice.id, summary });
       return duties;
     },
@@ -204,7 +205,7 @@ export function createLeaveHandOver({
     /** Compares the schedule's messages with the work and shifts that are left. The caller relays the corrections. */
     async correctNotices({ pool, notices }: Schedule): Promise<void> {
       for (const notice of leaveNoticesIn(notices)) {
-        const summary = summaryOf(await loadListedDuties(pool, notice));
+        const summary = summaryOf(await loadListedDuties(pool, notice), clock.now());
         if (summary !== notice.summary) await changes.apply(pool, { type: 'correct-leave', id: notice.id, summary });
       }
     },
@@ -247,11 +248,17 @@ function canHandOver(assignment: Assignment, person: AccountId, allPools: readon
   return refusalOf(assignment, { ...handOverBy(person), hasLeftPool }) === undefined;
 }
 
-/** Differs whenever the message would have other work items, counts, or buttons. */
-function summaryOf(duties: ListedDuties | undefined): string {
+/** Differs whenever the message would have other work items, times, counts, or buttons. */
+function summaryOf(duties: ListedDuties | undefined, now: Instant): string {
   if (duties === undefined) return '';
   const listed = duties.work.slice(0, LISTED_WORK).map(({ item }) => item.id);
-  return [duties.work.length, duties.shifts.length, duties.hasCover, ...listed.toSorted()].join();
+  // Shifts are cut off at the present and at the end of the lookahead. Those times move with the clock, and don't count.
+  const ahead = daysFrom(now, LOOKAHEAD_DAYS - 1);
+  const times = duties.shifts
+    .slice(0, LISTED_SHIFTS)
+    .flatMap(({ from, until }) => [from, until])
+    .filter((time) => ahead.from < time && time < ahead.until);
+  return [duties.work.length, duties.shifts.length, duties.hasCover, ...listed.toSorted(), ...times].join();
 }
 
 function overallSpanOf(shifts: readonly TimeSpan[]): TimeSpan | undefined {

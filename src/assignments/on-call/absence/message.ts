@@ -7,9 +7,8 @@ import { subjectOf } from '../../core/assignment';
 import { workItems } from '../../notify/words';
 import { onCallCatalog } from '../notify/catalog';
 import type { ScheduleContent } from '../notify/words';
-import { type HandOverCounts, type LeaveDuties, LISTED_WORK } from './going-away';
+import { type HandOverCounts, type LeaveDuties, LISTED_SHIFTS, LISTED_WORK } from './going-away';
 
-const LISTED_SHIFTS = 5;
 const MAX_CONCURRENT = 4;
 
 export const NO_COVER =
