@@ -31,6 +31,18 @@ export const judgeValuesDay = (seed: number, app?: SandboxOptions['app']): Promi
     return records.addTo(await play(desk, createDayRandom(seed)).finally(() => desk.sandbox.close()));
   });
 
+async function defineOrder({ story }: Desk, when: ReturnType<typeof is | typeof not>): Promise<void> {
+  await story.define('Order', [step(['ben']), step(['cleo'], { name: 'Security', when })]);
+}
+
+/** The editor refuses a name that Jira doesn't have, so the typo is an option, which its admin deletes afterward. */
+async function defineWithTypo(desk: Desk): Promise<void> {
+  const typo = desk.sandbox.jira.addValue(DEPARTMENT.id, 'Reserch');
+  await defineOrder(desk, is(DEPARTMENT, 'Reserch'));
+  desk.sandbox.jira.deleteValue(DEPARTMENT.id, typo);
+  await desk.story.hours(25);
+}
+
 async function play(desk: Desk, random: Random): Promise<Outcome> {
   const { story, sandbox } = desk;
   const broken: string[] = [];
@@ -49,17 +61,9 @@ async function play(desk: Desk, random: Random): Promise<Outcome> {
   const routed = random.pick(components);
   const isNegated = random.chance(0.3);
   const isMistyped = !isNegated && random.chance(0.15);
-  // The editor refuses a name that Jira doesn't have, so the typo is an option, which its admin deletes afterward.
-  const typo = isMistyped ? create(DEPARTMENT.id, 'Reserch') : undefined;
-  const comparison = is(DEPARTMENT, ...namesOf(typo ? [typo] : tested));
-  await story.define('Order', [
-    step(['ben']),
-    step(['cleo'], { name: 'Security', when: isNegated ? not(comparison) : comparison }),
-  ]);
-  if (typo !== undefined) {
-    sandbox.jira.deleteValue(typo.field, typo.id);
-    await story.hours(25);
-  }
+  const comparison = is(DEPARTMENT, ...namesOf(tested));
+  const when = isNegated ? not(comparison) : comparison;
+  await (isMistyped ? defineWithTypo(desk) : defineOrder(desk, when));
   const [own, rest] = [
     await desk.pool({ name: 'Own', people: [{ id: account('ana'), capacity: 50 }] }),
     await desk.pool({ name: 'Rest', people: [{ id: account('bert'), capacity: 50 }] }),

@@ -187,13 +187,21 @@ function toAnswer(history: History, deed: Deed): Answer {
     const ask = about.ask ?? history.questions.findLast(({ to, at }) => to === deed.by && at <= deed.from);
     return { ...about, ask, pools: history.pools, dated: since, since };
   }
+  return { ...about, ...lateAnswerTo(history, last, [firstPage?.at, lastPage?.at]) };
+}
 
-  const pagePools = lastPage === undefined ? [] : poolOfPage(history, lastPage.at);
-  const from = last?.made.from ?? timeOfPage(history, firstPage?.at ?? 0).from;
-  const since = { from, to: lastPage?.at ?? last?.made.to ?? from };
+/** What an answer belongs to if the person's last offer has ended, or if they were only paged. */
+function lateAnswerTo(
+  history: History,
+  last: Offer | undefined,
+  [firstPagedAt, lastPagedAt]: readonly (number | undefined)[],
+): Pick<Answer, 'pools' | 'dated' | 'since' | 'isOnCall'> {
+  const pagePools = lastPagedAt === undefined ? [] : poolOfPage(history, lastPagedAt);
+  const from = last?.made.from ?? timeOfPage(history, firstPagedAt ?? 0).from;
+  const since = { from, to: lastPagedAt ?? last?.made.to ?? from };
   const pools = pagePools && [...pagePools, ...(last === undefined ? [] : [last.shown.pool])];
-  const isOnCall = last === undefined || ruleNamed(setting, last.shown.rule)?.isOnCall || undefined;
-  return { ...about, pools, dated: since, since, isOnCall };
+  const isOnCall = last === undefined || ruleNamed(history.setting, last.shown.rule)?.isOnCall || undefined;
+  return { pools, dated: since, since, isOnCall };
 }
 
 /** An edit can move the work to another pool, which asks the same person, just before their answer arrives. */

@@ -48,7 +48,9 @@ export function hasWritten({ day, plan }: Pick<Observed, 'day' | 'plan'>, who: s
   const hasLabeled =
     plan.place.kind === 'work-item' &&
     day.messages.confidential.some((each) => each.by === who && each.place.id === plan.place.id && each.at <= at);
-  return hasSetFields || hasLabeled || editsBetween({ day, plan }, 0, at).some((edit) => writersOf([edit]).includes(who));
+  return (
+    hasSetFields || hasLabeled || editsBetween({ day, plan }, 0, at).some((edit) => writersOf([edit]).includes(who))
+  );
 }
 
 const ADMIN_HANDLE = 'ada';

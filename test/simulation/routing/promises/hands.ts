@@ -65,7 +65,8 @@ function isStillAsked(person: string | undefined, before: readonly WorkEvent[], 
 /** The assignee of urgent work can accept it without being asked, such as by starting it, unless someone has already. */
 function holdsUrgentWork(person: string | undefined, before: readonly WorkEvent[], day: Day): boolean {
   const taken = before.findLastIndex(
-    ({ type, outcome }) => ['accepted', 'reassigned', 'overridden', 'released'].includes(type) || outcome === 'assigned',
+    ({ type, outcome }) =>
+      ['accepted', 'reassigned', 'overridden', 'released'].includes(type) || outcome === 'assigned',
   );
   const { ruleName } = before.slice(taken + 1).findLast((each) => each.ruleName !== undefined) ?? {};
   return taken !== -1 && before[taken]?.to === person && ruleNamed(day, ruleName)?.strategy === 'on-call';
