@@ -23,9 +23,9 @@ export type ChoiceReason = (typeof CHOICE_REASONS)[number];
 
 /**
  * What led to a choice, apart from the rule. `cover`: the first pool couldn't take the work in time. `fallback`: no one
- * in the first pool accepted.
+ * in the first pool accepted. `sent`: a person chose the pool.
  */
-export const OCCASIONS = ['shift-end', 'new-round', 'cover', 'fallback'] as const;
+export const OCCASIONS = ['shift-end', 'new-round', 'cover', 'fallback', 'sent'] as const;
 export type SearchOccasion = (typeof OCCASIONS)[number];
 
 /** Why a candidate was skipped. The first reason that applies is recorded. */

@@ -50,7 +50,7 @@ export function toExplanation(resolved: AssignmentResolvedEvent, reader: Reader)
   };
 }
 
-const OCCASIONS: Record<SearchOccasion, string> = {
+const OCCASIONS: Record<Exclude<SearchOccasion, 'sent'>, string> = {
   'shift-end': 'The shift of the person who was asked before had ended.',
   'new-round': 'Nobody had accepted, so Baton began a new round.',
   cover: 'Nobody in the first pool could take this work item within the time to accept.',
@@ -58,25 +58,33 @@ const OCCASIONS: Record<SearchOccasion, string> = {
 };
 
 /** These texts never mention an absence, so any reader may see them. */
-const occasionText = (occasion: SearchOccasion, { endedShift }: AssignmentResolvedEvent): Phrase =>
-  occasion === 'shift-end' && endedShift !== undefined
+function occasionText(occasion: SearchOccasion, { endedShift }: AssignmentResolvedEvent): Phrase {
+  // The summary says it, in place of the rule.
+  if (occasion === 'sent') return [];
+  return occasion === 'shift-end' && endedShift !== undefined
     ? phrase`${{ person: endedShift.who }} was asked before, but their shift ended on ${{ at: endedShift.at }}. `
     : [`${OCCASIONS[occasion]} `];
+}
 
 const changeIn = ({ change }: AssignmentResolvedEvent): Phrase =>
   change === undefined ? [] : phrase`${changeText(change, { showsValues: true })} on ${{ at: change.at }}. `;
 
+function poolChoiceText({ occasions, outcome, ruleName, poolName }: AssignmentResolvedEvent): string {
+  if (occasions?.includes('sent')) return `Someone sent this work item to ${poolName}`;
+  return `The rule “${ruleName}” ${outcome === 'shadow' ? 'would choose' : 'chose'} ${poolName}`;
+}
+
 function summaryOf(resolved: AssignmentResolvedEvent): Phrase {
-  const { outcome, to, why, isBackup, ruleName, poolName } = resolved;
-  const rule = `The rule “${ruleName}” ${outcome === 'shadow' ? 'would choose' : 'chose'} ${poolName}`;
-  if (outcome === 'shadow' && to === undefined) return [`${rule}. `, ...shadowWaitText(resolved)];
+  const { outcome, to, why, isBackup } = resolved;
+  const pool = poolChoiceText(resolved);
+  if (outcome === 'shadow' && to === undefined) return [`${pool}. `, ...shadowWaitText(resolved)];
   if (to === undefined || why === undefined) {
     const wasAnyoneAsked = resolved.candidates.some(([, , , exclusion]) => exclusion === 'asked');
-    return [`${rule}, but ${wasAnyoneAsked ? 'no member has accepted' : 'no member could take it'}.`];
+    return [`${pool}, but ${wasAnyoneAsked ? 'no member has accepted' : 'no member could take it'}.`];
   }
   if (why === 'assignee') return phrase`This work is urgent, so Baton first asked its assignee, ${{ person: to }}.`;
   if (why === 'named') return phrase`${{ person: to }} was chosen by name.`;
-  return phrase`${rule}, and ${{ person: to }} ${outcome === 'shadow' ? 'would be' : 'was'} next because ${choiceReasonTexts(why, isBackup).past}.`;
+  return phrase`${pool}, and ${{ person: to }} ${outcome === 'shadow' ? 'would be' : 'was'} next because ${choiceReasonTexts(why, isBackup).past}.`;
 }
 
 const PASSING_EXCLUSIONS: readonly (CandidateExclusion | undefined)[] = [

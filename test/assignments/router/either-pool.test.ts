@@ -87,6 +87,19 @@ describe('work that waits in a full fallback pool', () => {
     expect(await desk.notes(id)).toEqual({ chloe: 'Busy, 1 of 1 open' });
   });
 
+  it.each([
+    [true, 'Someone sent this work item to Seniors'],
+    [false, 'The rule “Rule 1” chose Seniors'],
+  ])('names a person, and not the rule, only if one sent it there: %s', async (isToSeniors, chooser) => {
+    const { id, ...desk } = await givenWorkInFallback({ ...DECLINE, isToSeniors });
+    const summary = async () => read((await desk.view(id))?.explanation?.summary);
+    expect(await summary()).toContain(`${chooser}, but no member could take it.`);
+
+    await desk.after(desk.jira.close(desk.chloes, EVA));
+
+    expect(await summary()).toContain(`${chooser}, and chloe was next`);
+  });
+
   it('is shown to both leads, and only one is asked', async () => {
     const { id, ...desk } = await givenWorkInFallback();
     const myWorkOf = async (name: string) => accepted(await desk.call<{ view: InboxView }>(name, 'inbox/watch')).view;

@@ -27,6 +27,10 @@ export type SearchAttempt = ChoiceContext & {
   readonly isPassedOn: boolean;
 };
 
+/** Whether a person chose this pool for the work. */
+export const wasSentTo = (search: HolderSearch, pool: string): boolean =>
+  search.isPoolChosen === true && search.pool === pool;
+
 type RejectedEvent = Extract<AssignmentEvent, { type: 'assignment.rejected' }>;
 
 type ResolvedEvent = Extract<AssignmentEvent, { type: 'assignment.resolved' }>;
@@ -79,6 +83,7 @@ function occasionsOf(transition: AssignmentTransition, attempt: SearchAttempt): 
     'new-round': beginsNewRound(transition),
     cover: isOtherPool && search.pool === undefined,
     fallback: isOtherPool && search.pool === rule.fallbackPool && team.id === search.pool && !attempt.isPassedOn,
+    sent: wasSentTo(search, team.id),
   };
   const occasions = OCCASIONS.filter((occasion) => applies[occasion]);
   return occasions.length === 0 ? undefined : occasions;

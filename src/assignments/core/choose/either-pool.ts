@@ -1,6 +1,6 @@
 import type { HolderSearch } from '../../schema/assignment-schema';
 import type { PoolRule } from '../../schema/table-schema';
-import type { SearchAttempt } from './attempt';
+import { type SearchAttempt, wasSentTo } from './attempt';
 import type { Team } from './team';
 
 /**
@@ -15,9 +15,6 @@ export function otherPoolOf(search: HolderSearch, rule: PoolRule, pool: string):
   if (pool === rule.pool) return rule.fallbackPool;
   return pool === rule.fallbackPool ? rule.pool : undefined;
 }
-
-export const wasSentTo = (search: HolderSearch, pool: string): boolean =>
-  search.isPoolChosen === true && search.pool === pool;
 
 /** The rule's first pool, if the search has moved on to the fallback pool, and can still come back to it. */
 export function firstPoolBehind({ search, rule, team, teams, isFirstPoolStopped }: SearchAttempt): Team | undefined {

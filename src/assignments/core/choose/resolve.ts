@@ -29,9 +29,10 @@ import {
   requiredSkillsOf,
   type SearchAttempt,
   shiftEndsIn,
+  wasSentTo,
 } from './attempt';
 import { type AssigneeRequest, asFallback, chooseIn, coveringTeamFor, type Selection } from './choose';
-import { firstPoolBehind, wasSentTo } from './either-pool';
+import { firstPoolBehind } from './either-pool';
 import { haveSameLeads, leadsIn } from './lead';
 import type { Match } from './match';
 import type { RoutingChoice } from './route';
