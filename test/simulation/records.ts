@@ -99,6 +99,7 @@ const row = z.object({
     isCopy: z.boolean().default(false),
     hidden: z.boolean().default(false),
     unanswered: z.boolean().default(false),
+    directly: z.string().optional(),
     mailRefused: z.string().optional(),
     waitsFor: z.string().optional(),
     retries: z.number().default(0),

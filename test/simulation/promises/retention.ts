@@ -76,8 +76,9 @@ function evidencePromises(row: StoredRow, audit: readonly StoredEntry[]): string
       event.round === round,
   );
   const ways = [
+    // A person who was asked in a channel is asked again by themselves once its workspace is gone.
+    (progress.reason === 'told-in-channel' || row.directly === 'workspace-gone') && 'channel',
     postsOf(row) > 0 && 'direct',
-    progress.reason === 'told-in-channel' && 'channel',
     isMailed(row) && 'email',
   ].filter(Boolean);
   const isTrue = ({ event }: StoredEntry): boolean =>
