@@ -7,6 +7,7 @@ import {
   type History,
   isSurely,
   isTroubled,
+  overlaps,
   ruleNamed,
   type Span,
   timeOfChange,
@@ -149,13 +150,18 @@ export function handOvers(history: History): readonly Fact[] {
   const mayBeUnwritten = deedsOf(history, 'choose').filter(
     (deed) => deed.kinds[0] === 'choose' && isTroubled(setting, deed) && timeAlone(history, deed) === undefined,
   );
+  // Nor does a yes of a person who has also taken the work in Jira, if Baton learns of both at once.
+  const takings = deedsOf(history, 'assign in Jira');
+  const yesesOfTakers = deedsOf(history, 'accept').filter((yes) =>
+    takings.some((taking) => taking.by === yes.by && overlaps(taking, yes)),
+  );
   return [
     ...replacements.map(({ at, to }) => {
       const yes = yeses.find((each) => each.person === to && written.find((one) => one.at >= each.at.from)?.at === at);
       const from = isTroubled(setting, { from: at, to: at }) ? createdAt : at - MINUTE_MS;
       return factAt(history, { from, to: at }, yes !== undefined && wasOfferedBefore(history, at));
     }),
-    ...mayBeUnwritten.map((deed) => factAt(history, deed)),
+    ...[...mayBeUnwritten, ...yesesOfTakers].map((deed) => factAt(history, deed)),
   ];
 }
 
