@@ -55,9 +55,19 @@ function unwarned(observed: Observed, decision: Applied): string[] {
     const { text = '' } = on.versions().at(-1) ?? {};
     if (day.world.inChannel.has(on.channel) || isSameContent(observed, { readFrom: 0, at: on.postedAt }, poll))
       return true;
+    // A dialog that an earlier round's message opens is about the present round, and says what is new in it.
+    if (text.includes('What changed') && isAsResubmitted(observed, decision)) return true;
     return text.includes(CHANGED) && (action !== 'approve' || text.includes('"confirm":'));
   };
   return clicks.some(isWarned) ? [] : [`${by} decides in step ${step} without being shown that the content changed`];
+}
+
+/** Whether the content is still the one with which the step was last submitted again. */
+function isAsResubmitted(observed: Observed, { step, poll }: Applied): boolean {
+  const earlier = observed.polls.filter(({ at }) => at <= poll.at);
+  const returned = earlier.findLastIndex(({ steps }) => steps[step]?.state === 'returned');
+  const reopened = returned === -1 ? undefined : earlier[returned + 1];
+  return reopened !== undefined && isSameContent(observed, reopened, poll);
 }
 
 /** Whether the content is no newer than the screen and matches what the screen quotes. */
