@@ -1,5 +1,6 @@
 import type { Definition, StepDefinition } from '../../../src/approvals/core/definition';
 import type { Approval } from '../../../src/approvals/core/model';
+import { awaitedRequestsOf } from '../../../src/approvals/notify/planning/access-notices';
 import { type NumberedEvent, plan } from '../../../src/approvals/notify/planning/plan';
 import { snapshotOf as toSnapshot } from '../../../src/approvals/notify/snapshot';
 import { createTexts } from '../../../src/approvals/notify/texts';
@@ -92,6 +93,14 @@ export function givenMessenger({
     calls.push(`${surface} ${context.row.recipient ?? context.row.kind} ${context.snapshot.sequence}`);
     await answers[surface]?.(context, calls.filter((each) => each.startsWith(surface)).length);
   };
+  const withAccess = (now: Snapshot) => ({
+    ...inDelivery(now),
+    awaitedAccess: {
+      requests: () => awaitedRequestsOf(now.approval),
+      fetchAccess: ({ recipient }: PlannedNotification) =>
+        access.fetchAccess(now.approval.subject, recipient as AccountId),
+    },
+  });
   const delivery = createDelivery({
     mail: { isConfigured: async () => true },
     linkTo: async ({ key }) => `https://slack.example/${key}`,
@@ -105,7 +114,7 @@ export function givenMessenger({
     wait,
     access,
     channelReaders: { findObstacle: async () => undefined },
-    loadSnapshot: async () => present && inDelivery(present),
+    loadSnapshot: async () => present && withAccess(present),
     site: async () => set,
     fetchChannelMembers: async (place, users) => new Set(await membersIn(users, place)),
     directory: {
@@ -136,7 +145,7 @@ export function givenMessenger({
   return {
     ...delivery,
     notify: (now: Snapshot, events: readonly NumberedEvent[]) =>
-      delivery.notify(inDelivery(now), plan(now.approval, events)),
+      delivery.notify(withAccess(now), plan(now.approval, events)),
     clock,
     log,
     queue,
