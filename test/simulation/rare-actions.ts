@@ -8,7 +8,7 @@ import {
   restartAsAdmin,
 } from './actions/edits';
 import { approveAfterLeaving, closeOrReopen } from './actions/facts';
-import { approveInARow, undoOutcome } from './actions/outcomes';
+import { approveInARow, rejectWithoutVeto, undoOutcome } from './actions/outcomes';
 import { readAfterEdits } from './actions/outsiders';
 import { start } from './actions/panel';
 import { attachOrDetach, remove } from './actions/products';
@@ -41,6 +41,7 @@ const RARE_ACTIONS: Readonly<Record<string, readonly Action[]>> = {
   'request about a replaced file': [replaceEmbeddedFile, requestAgainOnPanel],
   'request about an edit that an admin restarted': [restartAsAdmin],
   'rejected edit': [requestAgainInSlack, rejectEdit],
+  'notice of one rejection': [start, rejectWithoutVeto],
 };
 
 /** Returns the actions for the first of these lines that is missing. */

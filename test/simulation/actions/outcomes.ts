@@ -33,6 +33,27 @@ function approveOnPanel(day: Day, plan: Plan, poll: Poll): Promise<void> {
   return decideOnPanel(day, { plan, poll }, { ...random.pick(awaitedIn(poll)), kind: 'approve', meanwhile });
 }
 
+/** The awaited people of steps in which one approval is enough, and someone else can still give it. */
+const seatsWithoutVeto = (day: Day) =>
+  inState(day, 'pending').flatMap((known) => {
+    const seats = awaitedIn(known.poll);
+    return seats.flatMap((seat) => {
+      const { type, fail } = known.plan.steps[seat.step]?.quorum ?? {};
+      const hasColleague = seats.some((other) => other !== seat && other.step === seat.step);
+      return type === 'any' && fail === undefined && hasColleague ? [{ known, seat }] : [];
+    });
+  });
+
+export const rejectWithoutVeto: Action = {
+  weight: 5,
+  isPossible: (day) => seatsWithoutVeto(day).length > 0,
+  async run(day) {
+    const { known, seat } = day.stage.random.pick(seatsWithoutVeto(day));
+    await decideOnPanel(day, known, { ...seat, kind: 'reject' });
+    await catchUp(day);
+  },
+};
+
 const MAX_IN_A_ROW = 5;
 const leavesOut = ({ steps }: Poll) => steps.some(({ state }) => state === 'left-out');
 
