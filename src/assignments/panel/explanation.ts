@@ -59,7 +59,7 @@ const OCCASIONS: Record<Exclude<SearchOccasion, 'sent'>, string> = {
 
 /** These texts never mention an absence, so any reader may see them. */
 function occasionText(occasion: SearchOccasion, { endedShift }: AssignmentResolvedEvent): Phrase {
-  // The summary says it, in place of the rule.
+  // `poolChoiceText` says that a person chose the pool.
   if (occasion === 'sent') return [];
   return occasion === 'shift-end' && endedShift !== undefined
     ? phrase`${{ person: endedShift.who }} was asked before, but their shift ended on ${{ at: endedShift.at }}. `

@@ -90,7 +90,7 @@ describe('work that waits in a full fallback pool', () => {
   it.each([
     [true, 'Someone sent this work item to Seniors'],
     [false, 'The rule “Rule 1” chose Seniors'],
-  ])('names a person, and not the rule, only if one sent it there: %s', async (isToSeniors, chooser) => {
+  ])('says whether a person or the rule chose the pool (sent by hand: %s)', async (isToSeniors, chooser) => {
     const { id, ...desk } = await givenWorkInFallback({ ...DECLINE, isToSeniors });
     const summary = async () => read((await desk.view(id))?.explanation?.summary);
     expect(await summary()).toContain(`${chooser}, but no member could take it.`);

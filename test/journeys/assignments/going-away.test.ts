@@ -289,6 +289,16 @@ describe('shifts', () => {
     expect(offersToHandOver()).toEqual([expect.stringContaining(`on call from <!date^${shifts[0].from / 1000}^`)]);
   });
 
+  it('aren’t redrawn every hour while one of them runs', async () => {
+    await minutes(2 * 24 * 60);
+    const before = offersToHandOver();
+    expect(before).toEqual([expect.stringContaining('You’re on call from')]);
+
+    await minutes(3 * 60);
+
+    expect(offersToHandOver()).toEqual(before);
+  });
+
   it('have no button while no colleague is available for all of them', async () => {
     for (const name of ['bert', 'chloe']) await desk.type(name, 'away from thursday for 1 day');
     await minutes(1);

@@ -150,7 +150,7 @@ export function handOvers(history: History): readonly Fact[] {
   const mayBeUnwritten = deedsOf(history, 'choose').filter(
     (deed) => deed.kinds[0] === 'choose' && isTroubled(setting, deed) && timeAlone(history, deed) === undefined,
   );
-  // Nor does a yes of a person who has also taken the work in Jira, if Baton learns of both at once.
+  // If a person accepts and also assigns the work to themselves in Jira, Baton may have no assignee left to write.
   const takings = deedsOf(history, 'assign in Jira');
   const yesesOfTakers = deedsOf(history, 'accept').filter((yes) =>
     takings.some((taking) => taking.by === yes.by && overlaps(taking, yes)),

@@ -56,7 +56,8 @@ function unwarned(observed: Observed, decision: Applied): string[] {
     if (day.world.inChannel.has(on.channel) || isSameContent(observed, { readFrom: 0, at: on.postedAt }, poll))
       return true;
     // A dialog that an earlier round's message opens is about the present round, and says what is new in it.
-    if (text.includes('What changed') && isAsResubmitted(observed, decision)) return true;
+    const isDialog = text.includes('"dialog:decisions:');
+    if (isDialog && text.includes('What changed') && isAsResubmitted(observed, decision)) return true;
     return text.includes(CHANGED) && (action !== 'approve' || text.includes('"confirm":'));
   };
   return clicks.some(isWarned) ? [] : [`${by} decides in step ${step} without being shown that the content changed`];

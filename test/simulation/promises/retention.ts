@@ -76,7 +76,7 @@ function evidencePromises(row: StoredRow, audit: readonly StoredEntry[]): string
       event.round === round,
   );
   const ways = [
-    // A person who was asked in a channel is asked again by themselves once its workspace is gone.
+    // A person who was asked in a channel gets a request of their own once the channel's workspace is gone.
     (progress.reason === 'told-in-channel' || row.directly === 'workspace-gone') && 'channel',
     postsOf(row) > 0 && 'direct',
     isMailed(row) && 'email',
