@@ -119,9 +119,21 @@ export function operationsOf(reader: ConfluenceReader, space: Space, directory: 
       ([, operation]) => operation,
     );
   if (directory.licenseOf(reader) === 'none') return [];
-  const matching = space.permissions.filter((each) => appliesTo(reader, each, directory));
+  const matching = candidatesFor(reader, space.permissions).filter((each) => appliesTo(reader, each, directory));
   const byName = matching.map(({ operation }) => [`${operation.key} ${operation.targetType}`, operation] as const);
   return [...new Map(byName).values()];
+}
+
+/** A large site's space has thousands of rows, nearly all for single users. A stored list never changes. */
+const candidates = new WeakMap<readonly Assignment[], Map<string, readonly Assignment[]>>();
+
+/** Leaves out the permissions of other users. */
+function candidatesFor({ accountId }: ConfluenceReader, permissions: readonly Assignment[]): readonly Assignment[] {
+  const mayApply = ({ principal }: Assignment) => principal.type !== 'user' || principal.id === accountId;
+  const byReader = candidates.get(permissions) ?? new Map<string, readonly Assignment[]>();
+  const found = byReader.get(accountId) ?? permissions.filter(mayApply);
+  candidates.set(permissions, byReader.set(accountId, found));
+  return found;
 }
 
 function appliesTo(

@@ -50,6 +50,12 @@ export function openRows(database: DatabaseSync) {
       return row === undefined ? undefined : toRow(row);
     },
 
+    /** Undefined if there is no such row. Unlike `find`, this doesn't parse the value. */
+    createdAtOf({ installation, space, key }: RowId): number | undefined {
+      const row = statements.createdAt.get(installation, space, key);
+      return row === undefined ? undefined : Number(row.created_at);
+    },
+
     put(id: RowId, row: Row, lifetime: Lifetime, entries: readonly Entry[]) {
       const { installation, space, key } = id;
       statements.retire.run(installation, space, key, lifetime.visibleFrom);

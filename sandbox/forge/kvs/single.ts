@@ -25,7 +25,8 @@ export function singleOperations({ keySpaces, writer }: { keySpaces: KeySpaces; 
 
   function set(call: Call, keySpace: KeySpace, item: Item): Success {
     writer.check(keySpace, item);
-    const { previous, latest } = writer.put(call, keySpace, item);
+    const previous = item.options?.returnValue === 'PREVIOUS' ? writer.find(call, keySpace, item.key) : undefined;
+    const latest = writer.put(call, keySpace, item);
     return answer({ PREVIOUS: previous, LATEST: latest }, item.options);
   }
 

@@ -35,6 +35,7 @@ export function prepareTables(database: DatabaseSync) {
     begin: database.prepare('SAVEPOINT kvs'),
     commit: database.prepare('RELEASE kvs'),
     find: database.prepare(`SELECT ${ROW} FROM kvs_row r WHERE ${IS_LIVE_ROW}`),
+    createdAt: database.prepare(`SELECT created_at FROM kvs_row WHERE ${IS_LIVE_ROW}`),
     retire: database.prepare(
       `UPDATE kvs_row SET live = 0, gone_at = min(coalesce(gone_at, ?4), ?4)
        WHERE installation = ?1 AND space = ?2 AND key = ?3 AND live = 1`,

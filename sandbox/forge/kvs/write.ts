@@ -26,29 +26,25 @@ export function createWriter(deps: { rows: Rows; random: () => number; indexLagM
     ttlMs(options.ttl);
   }
 
-  function put(
-    call: KvsCall,
-    keySpace: KeySpace,
-    { key, value, options = {} }: Item,
-  ): { previous: Row | undefined; latest: Row } {
+  function put(call: KvsCall, keySpace: KeySpace, { key, value, options = {} }: Item): Row {
     const id = rowId(call, keySpace, key);
-    const previous = rows.find(id);
+    const createdAt = rows.createdAtOf(id);
     // Forge doesn't document whether an expired key that isn't removed yet counts as existing. Here it does, which is
     // the stricter assumption.
-    if (previous !== undefined && options.keyPolicy === 'FAIL_IF_EXISTS') throw keyConflict();
+    if (createdAt !== undefined && options.keyPolicy === 'FAIL_IF_EXISTS') throw keyConflict();
 
     const ttl = ttlMs(options.ttl);
     const expiresAt = ttl === undefined ? undefined : call.now + ttl;
     const latest: Row = {
       key,
       value,
-      createdAt: previous?.createdAt ?? call.now,
+      createdAt: createdAt ?? call.now,
       updatedAt: call.now,
       ...(expiresAt !== undefined && { expiresAt }),
     };
     const removedAt = expiresAt === undefined ? undefined : Math.ceil(expiresAt + random() * MAX_REMOVAL_DELAY_MS);
     rows.put(id, latest, { visibleFrom: call.now + indexLagMs(), removedAt }, keySpace.entries(key, value));
-    return { previous, latest };
+    return latest;
   }
 
   return {
