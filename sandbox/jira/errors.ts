@@ -27,10 +27,10 @@ export function readJson<T>(call: RestCall, schema: z.ZodType<T>): T {
   return parsed.data;
 }
 
-const count = z.coerce.number().int().min(0);
+const wholeNumber = z.coerce.number().int().min(0);
 
 export function readNumber(call: RestCall, name: string, fallback: number): number {
-  const parsed = count.safeParse(call.query.get(name) ?? fallback);
+  const parsed = wholeNumber.safeParse(call.query.get(name) ?? fallback);
   if (!parsed.success) throw refuse(400, `The '${name}' parameter is not a valid number.`);
   return parsed.data;
 }

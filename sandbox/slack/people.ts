@@ -84,16 +84,7 @@ export function toApiUser(person: SlackPerson, withEmail: boolean): Json {
 /** A winter day, for the offset without daylight saving time. */
 const WINTER_DAY = new Date(Date.UTC(2026, 0, 15));
 
-/** Making a formatter takes longer than all the rest of a profile. */
-const describedZones = new Map<string, Json>();
-
 function timeZoneOf({ tz = 'Etc/UTC' }: SlackPerson): Json {
-  const described = describedZones.get(tz) ?? describeZone(tz);
-  describedZones.set(tz, described);
-  return described;
-}
-
-function describeZone(tz: string): Json {
   const parts = new Intl.DateTimeFormat('en-US', { timeZone: tz, timeZoneName: 'longOffset' }).formatToParts(
     WINTER_DAY,
   );
