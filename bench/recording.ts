@@ -1,4 +1,5 @@
 import type { AppModule } from '../sandbox/forge/functions';
+import { parseJson } from '../sandbox/json';
 import { createSandbox, type Sandbox } from '../sandbox/sandbox';
 import { handlers } from '../test/support/handlers';
 import { PEOPLE, type Story, storyOf, TEAM } from '../test/support/story';
@@ -103,7 +104,7 @@ function recordStore(sandbox: Sandbox): StoreAnswer[] {
   const { handle } = sandbox.kvs;
   sandbox.kvs.handle = async (installation, path, asked) => {
     const answer = await handle(installation, path, asked);
-    answers.push({ path, asked: JSON.stringify(asked), status: answer.status, body: answer.body });
+    answers.push({ path, asked: JSON.stringify(asked), status: answer.status, body: parseJson(answer.text ?? '') });
     return answer;
   };
   return answers;

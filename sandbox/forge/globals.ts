@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { scheduler } from 'node:timers/promises';
+import { config } from 'zod/mini';
 import type { ProcessMemory } from './processes';
 
 /** The values of Forge's runtime globals during an invocation or while the app is loading. */
@@ -25,6 +26,9 @@ const APP_GLOBAL = Symbol.for('baton.counts');
 
 /** Must run before any @forge package is loaded, because they capture `fetch`. */
 const { scopes, fetch: realFetch } = installOnce();
+
+// The sandbox's own schemas would turn on zod's tracking of cycles for the app's too. Forge runs without it, and JSON has none.
+config({ memoizer: { attach() {}, guard() {}, alloc: (_schema, _payload, empty) => empty } });
 
 export const networkFetch: typeof fetch = realFetch;
 

@@ -100,10 +100,10 @@ function countPoints(invocation: RunningInvocation, quota: Quota, call: RestCall
   return answer;
 }
 
+/** Changes the response, because a copy would need a stream of its own. */
 export function withoutPoints(response: Response): Response {
-  const headers = new Headers(response.headers);
-  headers.delete(POINTS_HEADER);
-  return new Response(response.body, { status: response.status, statusText: response.statusText, headers });
+  response.headers.delete(POINTS_HEADER);
+  return response;
 }
 
 const ID = /^(\d+|[A-Z][A-Z0-9_]+-\d+|[0-9a-f]{8}-[0-9a-f-]{27})$/;

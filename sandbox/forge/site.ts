@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 
 export type License = 'active' | 'inactive';
 
@@ -34,7 +34,7 @@ export function installationOf(site: Site) {
   };
 }
 
-export const digest = (text: string): string => createHash('sha256').update(text).digest('hex');
+export const digest = (text: string): string => hash('sha256', text);
 
 export const moduleIdOf = ({ appId, environmentId }: Site, key: string): string =>
   `ari:cloud:ecosystem::extension/${appId}/${environmentId}/static/${key}`;

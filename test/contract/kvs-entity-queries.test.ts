@@ -1,6 +1,6 @@
 import type { Sort as KvsSort } from '@forge/kvs';
 import { describe, expect, it } from 'vitest';
-import { givenKvs, outcome } from '../support/kvs';
+import { bodyOf, givenKvs, outcome } from '../support/kvs';
 
 const STAFF = {
   ana: { surname: 'Ang', age: 30, salary: 10.5, active: true, team: 'red' },
@@ -94,9 +94,9 @@ describe('a range condition', () => {
     const { store } = await givenStaff();
 
     const query = { entityName: 'employee', indexName: 'by-team', partition: ['red'], range: { condition, values } };
-    const { body } = await store.handle('installation-1', '/api/v1/entity/query', query);
+    const { data } = bodyOf(await store.handle('installation-1', '/api/v1/entity/query', query));
 
-    expect(keys({ results: (body as { data: { key: string }[] }).data })).toBe(expected);
+    expect(keys({ results: data })).toBe(expected);
   });
 
   it('works on booleans and text prefixes', async () => {
@@ -150,9 +150,9 @@ describe('a filter', () => {
     const { store } = await givenStaff();
     const query = { entityName: 'employee', indexName: 'by-team', partition: ['red'], filters: { and: [filter] } };
 
-    const { body } = await store.handle('installation-1', '/api/v1/entity/query', query);
+    const { data } = bodyOf(await store.handle('installation-1', '/api/v1/entity/query', query));
 
-    expect(keys({ results: (body as { data: { key: string }[] }).data })).toBe(expected);
+    expect(keys({ results: data })).toBe(expected);
   });
 
   it('combines conditions with "and" or with "or"', async () => {

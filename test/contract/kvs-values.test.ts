@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { openDocuments } from '../../sandbox/documents';
-import { givenKvs, outcome, START } from '../support/kvs';
+import { bodyOf, givenKvs, outcome, START } from '../support/kvs';
 
 const nested = (depth: number): unknown => (depth === 0 ? 1 : { in: nested(depth - 1) });
 
@@ -67,7 +67,7 @@ describe('a plain value', () => {
     const told = await kvs.get('k', { metadataFields });
 
     expect(told).toEqual({ key: 'k', value: 2, createdAt: START, updatedAt: START + 1000 });
-    expect((await store.handle('installation-1', '/api/v1/get', { key: 'k' })).body).toEqual({ key: 'k', value: 2 });
+    expect(bodyOf(await store.handle('installation-1', '/api/v1/get', { key: 'k' }))).toEqual({ key: 'k', value: 2 });
   });
 });
 

@@ -24,7 +24,7 @@ async function rewrite(key: string | undefined, value: unknown): Promise<void> {
     key,
     value,
   });
-  if (answer.status >= 300) throw new Error(JSON.stringify(answer.body));
+  if (answer.status >= 300) throw new Error(answer.text);
 }
 
 const everything = () => {

@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { z } from 'zod';
 import type { Sandbox } from '../../sandbox/sandbox';
+import { bodyOf } from '../support/kvs';
 
 /**
  * The promises follow approvals through the web API. A token gets a 404 while its subject is hidden from Baton, or gone,
@@ -32,14 +33,14 @@ export function withObserverAccess(sandbox: Sandbox): Sandbox {
     const answer = await handle(installation, path, request);
     if (!observing.getStore() || !path.endsWith('/batch/get') || answer.status !== 200) return answer;
 
-    const { successfulKeys, failedKeys } = batchAnswer.parse(answer.body);
+    const { successfulKeys, failedKeys } = batchAnswer.parse(bodyOf(answer));
     const value = { v: 1, expiresAt: sandbox.clock.now() + ACCESS_CACHE_MS };
     const granted = [...successfulKeys, ...failedKeys].filter(isAccessRow).map(({ key }) => ({ key, value }));
     const body = {
       successfulKeys: [...successfulKeys.filter((row) => !isAccessRow(row)), ...granted],
       failedKeys: failedKeys.filter((row) => !isAccessRow(row)),
     };
-    return { ...answer, body };
+    return { ...answer, text: JSON.stringify(body) };
   };
   return sandbox;
 }

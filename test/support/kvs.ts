@@ -98,16 +98,17 @@ export function givenKvs({
     /** Sends requests that the SDK's types do not allow. */
     async post(operation: string, body: unknown): Promise<string> {
       const answer = await handle(installation, `/api/v1/${operation}`, body);
-      return answer.status < 300 ? `${answer.status}` : `${answer.status} ${codeOf(answer.body)}`;
+      return answer.status < 300 ? `${answer.status}` : `${answer.status} ${codeOf(bodyOf(answer))}`;
     },
   };
 }
 
+export const bodyOf = ({ text }: KvsAnswer) => JSON.parse(text ?? '{}');
+
 const codeOf = (body: unknown) =>
   typeof body === 'object' && body !== null && 'code' in body ? String(body.code) : '';
 
-function toResponse({ status, body }: KvsAnswer): Response {
-  const text = body === undefined ? null : JSON.stringify(body);
+function toResponse({ status, text }: KvsAnswer): Response {
   const headers = { 'content-length': String(text?.length ?? 0), 'x-b3-traceid': 'a'.repeat(16) };
   return new Response(text, { status, headers });
 }

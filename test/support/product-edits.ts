@@ -75,7 +75,7 @@ export function productEdits(sandbox: Sandbox) {
     },
 
     async editPage(id: string, by: string, { text, storage, title, owner, minor = false }: PageEdit): Promise<void> {
-      const page = sandbox.confluence.page(id);
+      const page = sandbox.confluence.page(id, []);
       if (page === undefined) throw new Error(`there is no page ${id}`);
       const value = (text ?? page.text)
         .split('\n')

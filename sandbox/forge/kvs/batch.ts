@@ -4,11 +4,10 @@ import { type Operations, operation, type Success } from './operation';
 import { checkTtlOnly, readOptions, renderRow, writeOptions } from './options';
 import { badRequest, keyNotFound, Refusal, unprocessable } from './refusal';
 import { MAX_PAYLOAD_BYTES } from './transaction';
-import { checkKey, jsonBytes } from './values';
-import type { Writer } from './write';
+import { checkKey } from './values';
+import { toItem, type Writer } from './write';
 
 const MAX_KEYS = 25;
-const NO_DETAILS = {};
 
 const target = z.strictObject({ key: z.string(), entityName: z.string().optional() });
 const getBody = z.array(target.extend({ options: readOptions.optional() }));
@@ -23,44 +22,49 @@ export function batchOperations({ keySpaces, writer }: { keySpaces: KeySpaces; w
         checkKey(key);
         const row = writer.find(call, keySpaces.named(entityName), key);
         if (row === undefined) throw keyNotFound();
-        return renderRow(row, options?.metadataFields);
+        return renderRow(row, options?.metadataFields, entityName);
       }),
     ),
     'batch/set': operation('write', setBody, (call, items) => {
-      if (jsonBytes(items) > MAX_PAYLOAD_BYTES) throw badRequest('MAX_SIZE', 'The batch exceeds 4 MB.');
+      if (call.bytes > MAX_PAYLOAD_BYTES) throw badRequest('MAX_SIZE', 'The batch exceeds 4 MB.');
       for (const { options } of items) checkTtlOnly(options);
       return settle('set', items, ({ key, value, options, entityName }) => {
         const keySpace = keySpaces.named(entityName);
-        writer.check(keySpace, { key, value, options });
-        writer.put(call, keySpace, { key, value, options });
-        return NO_DETAILS;
+        const item = toItem({ key, value, options });
+        writer.check(keySpace, item);
+        writer.put(call, keySpace, item);
+        return JSON.stringify({ key, entityName });
       });
     }),
     'batch/delete': operation('write', deleteBody, (call, items) =>
       settle('delete', items, ({ key, entityName }) => {
         checkKey(key);
         writer.remove(call, keySpaces.named(entityName), key);
-        return NO_DETAILS;
+        return JSON.stringify({ key, entityName });
       }),
     ),
   };
 }
 
-/** Each item succeeds or fails on its own. Only an invalid list fails the request. */
-function settle<T extends Target>(verb: string, items: readonly T[], run: (item: T) => object): Success {
+/** Each item succeeds or fails on its own, and `run` returns its JSON. Only an invalid list fails the request. */
+function settle<T extends Target>(verb: string, items: readonly T[], run: (item: T) => string): Success {
   checkList(verb, items);
-  const successfulKeys: object[] = [];
+  const successfulKeys: string[] = [];
   const failedKeys: object[] = [];
   for (const item of items) {
-    const name = { key: item.key, ...(item.entityName !== undefined && { entityName: item.entityName }) };
     try {
-      successfulKeys.push({ ...name, ...run(item) });
+      successfulKeys.push(run(item));
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
-      failedKeys.push({ ...name, error: { code: error.code, message: error.message } });
+      failedKeys.push({
+        key: item.key,
+        entityName: item.entityName,
+        error: { code: error.code, message: error.message },
+      });
     }
   }
-  return { status: 200, body: { successfulKeys, failedKeys }, empty: successfulKeys.length === 0 };
+  const text = `{"successfulKeys":[${successfulKeys.join(',')}],"failedKeys":${JSON.stringify(failedKeys)}}`;
+  return { status: 200, text, empty: successfulKeys.length === 0 };
 }
 
 function checkList(verb: string, items: readonly Target[]) {

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { isObject } from '../../json';
 import { NotEmulatedError } from '../../twin';
 import { badRequest, unprocessable } from './refusal';
 import type { AttributeType, EntitySchema } from './schema';
@@ -14,6 +15,12 @@ export const conditions = z.strictObject({
 export type RangeCondition = z.infer<typeof rangeCondition>;
 type FilterCondition = z.infer<typeof filterCondition>;
 export type Test = (value: Record<string, unknown>) => boolean;
+
+/** Tests a stored value, given as JSON. */
+export function passes(text: string, test: Test): boolean {
+  const value: unknown = JSON.parse(text);
+  return isObject(value) && test(value);
+}
 
 const MAX_CONDITIONS = 100;
 const ORDERED: readonly AttributeType[] = ['string', 'integer', 'float'];

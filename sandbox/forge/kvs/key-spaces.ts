@@ -24,19 +24,20 @@ export const SECRETS = 'secret';
 export type KeySpace = {
   space: string;
   schema?: EntitySchema;
-  check(key: string, value: unknown): void;
+  /** `text` is the value's JSON. */
+  check(key: string, value: unknown, text: string): void;
   entries(key: string, value: unknown): Entry[];
 };
 
 const plain: KeySpace = {
   space: 'plain',
-  check: (key, value) => checkKeyAndValue(key, value, MAX_VALUE_BYTES),
+  check: (key, value, text) => checkKeyAndValue(key, value, text, MAX_VALUE_BYTES),
   entries: (key) => [keyEntry(key)],
 };
 
 const secret: KeySpace = {
   space: SECRETS,
-  check: (key, value) => checkKeyAndValue(key, value, MAX_SECRET_BYTES),
+  check: (key, value, text) => checkKeyAndValue(key, value, text, MAX_SECRET_BYTES),
   entries: () => [],
 };
 
@@ -75,17 +76,17 @@ export const toSpan = (value: unknown) => (typeof value === 'number' ? value : S
 
 const keyEntry = (key: string): Entry => ({ index: KEY_INDEX, partition: NO_PARTITION, span: key });
 
-function checkKeyAndValue(key: string, value: unknown, maxBytes: number) {
+function checkKeyAndValue(key: string, value: unknown, text: string, maxBytes: number) {
   checkKey(key);
-  checkValue(value, maxBytes);
+  checkValue(value, maxBytes, text);
 }
 
 function entitySpace(schema: EntitySchema, allowsSparseRows: boolean): KeySpace & { schema: EntitySchema } {
   return {
     space: `${ENTITY_PREFIX}${schema.name}`,
     schema,
-    check(key, value) {
-      checkKeyAndValue(key, value, MAX_VALUE_BYTES);
+    check(key, value, text) {
+      checkKeyAndValue(key, value, text, MAX_VALUE_BYTES);
       const attributes = checkEntityValue(schema, value);
       checkIndexSizes(schema, attributes);
       if (!allowsSparseRows) checkIndexedAttributes(schema, attributes);

@@ -17,8 +17,8 @@ import { jsonBytes } from './values';
 import { createWriter } from './write';
 
 export type KvsUsage = { reads: number; writes: number; readBytes: number; writeBytes: number };
-/** `body`: undefined for an empty body. `units`: what the call took of the minute's limit. */
-export type KvsAnswer = { status: number; body?: unknown; usage: KvsUsage; units: number };
+/** `text`: the body's JSON, or undefined for an empty body. `units`: what the call took of the minute's limit. */
+export type KvsAnswer = { status: number; text?: string | undefined; usage: KvsUsage; units: number };
 type Outcome = Omit<KvsAnswer, 'units'>;
 
 export type Kvs = {
@@ -75,13 +75,12 @@ export function createKvs({
       rows.reindex(space, JSON.stringify(schema.indexes), entries);
   });
 
-  function perform(call: KvsCall, operation: KvsOperation, body: unknown, bytes: number): Outcome {
+  function perform(call: KvsCall, operation: KvsOperation, body: unknown): Outcome {
     rows.purge(call.now);
     const run = () => operation.run(call, body);
     try {
       const success = operation.kind === 'write' ? rows.atomically(run) : run();
-      const usage = usageOf(operation, success, bytes);
-      return { status: success.status, ...(success.body !== undefined && { body: success.body }), usage };
+      return { status: success.status, text: success.text, usage: usageOf(operation, success, call.bytes) };
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
       return refuse(operation, error);
@@ -90,18 +89,17 @@ export function createKvs({
 
   /** Every call that the rate limit admits is charged, even if its key is missing or its condition fails. */
   function answer(call: KvsCall, name: string, operation: KvsOperation, body: unknown): KvsAnswer {
-    const bytes = jsonBytes(body);
     const isWrite = operation.kind === 'write';
     try {
       const injected = injectFault(faults, name, body);
       if (injected !== undefined) return { ...injected, usage: refusedUsage(operation), units: 0 };
-      limiter.admit(call, operation.kind, isWrite ? unitsOf(bytes) : 1, rateCode(name));
+      limiter.admit(call, operation.kind, isWrite ? unitsOf(call.bytes) : 1, rateCode(name));
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
       return { ...refuse(operation, error), units: 0 };
     }
-    const outcome = perform(call, operation, body, bytes);
-    const units = unitsOf(isWrite ? bytes : outcome.usage.readBytes);
+    const outcome = perform(call, operation, body);
+    const units = unitsOf(isWrite ? call.bytes : outcome.usage.readBytes);
     limiter.charge(call, operation.kind, units);
     return { ...outcome, units };
   }
@@ -110,14 +108,14 @@ export function createKvs({
     const operations: Operations = {
       ...singleOperations({ keySpaces, writer }),
       ...queryOperations({ rows, keySpaces }),
-      ...transactionOperations({ rows, keySpaces, writer }),
+      ...transactionOperations({ keySpaces, writer }),
       ...batchOperations({ keySpaces, writer }),
     };
     return async (installationId, path, body) => {
       const name = path.startsWith(PREFIX) ? path.slice(PREFIX.length) : '';
       const operation = Object.hasOwn(operations, name) ? operations[name] : undefined;
       if (operation === undefined) throw new NotEmulatedError(`the key-value store at ${path}`);
-      return answer({ installation: installationId, now: clock.now() }, name, operation, body);
+      return answer({ installation: installationId, now: clock.now(), bytes: jsonBytes(body) }, name, operation, body);
     };
   }
 
@@ -140,9 +138,9 @@ export function createKvs({
   };
 }
 
-function usageOf({ kind }: KvsOperation, { body, empty = false }: Success, requestBytes: number): KvsUsage {
+function usageOf({ kind }: KvsOperation, { text = '', empty = false }: Success, requestBytes: number): KvsUsage {
   if (kind === 'write') return { reads: 0, writes: 1, readBytes: 0, writeBytes: requestBytes };
-  return { reads: 1, writes: 0, readBytes: empty ? EMPTY_READ_BYTES : jsonBytes(body), writeBytes: 0 };
+  return { reads: 1, writes: 0, readBytes: empty ? EMPTY_READ_BYTES : Buffer.byteLength(text), writeBytes: 0 };
 }
 
 function refusedUsage({ kind }: KvsOperation): KvsUsage {
@@ -152,5 +150,5 @@ function refusedUsage({ kind }: KvsOperation): KvsUsage {
 function refuse(operation: KvsOperation, { status, code, message }: Refusal): Outcome {
   const usage = refusedUsage(operation);
   if (code === 'KEY_NOT_FOUND') usage.readBytes = EMPTY_READ_BYTES;
-  return { status, body: { code, message }, usage };
+  return { status, text: JSON.stringify({ code, message }), usage };
 }

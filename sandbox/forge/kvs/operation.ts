@@ -1,10 +1,11 @@
 import { z } from 'zod';
 import { NotEmulatedError } from '../../twin';
 
-/** The installation and time of a request. */
-export type KvsCall = { installation: string; now: number };
+/** The installation, time, and size of a request. */
+export type KvsCall = { installation: string; now: number; bytes: number };
 
-export type Success = { status: 200 | 204; body?: unknown /** A read that found nothing. */; empty?: boolean };
+/** `text` is the body's JSON. `empty` marks a read that found nothing. */
+export type Success = { status: 200 | 204; text?: string; empty?: boolean };
 
 export type KvsOperation = { kind: 'read' | 'write'; run(call: KvsCall, body: unknown): Success };
 

@@ -43,11 +43,15 @@ export function ttlMs(ttl: WriteOptions['ttl']): number | undefined {
   return ms;
 }
 
-/** The row as returned to the app: key, value, and the requested metadata. */
-export function renderRow(row: Row, fields: readonly MetadataField[] = []) {
+/** The JSON of a row as returned to the app: its name, its value, and the requested metadata. */
+export function renderRow(row: Row, fields: readonly MetadataField[] = [], entityName?: string): string {
+  const name = JSON.stringify({ key: row.key, entityName }).slice(0, -1);
+  const metadata = JSON.stringify(metadataOf(row, fields)).slice(1);
+  return `${name},"value":${row.text}${metadata === '}' ? '' : ','}${metadata}`;
+}
+
+function metadataOf(row: Row, fields: readonly MetadataField[]): object {
   return {
-    key: row.key,
-    value: row.value,
     ...(fields.includes('CREATED_AT') && { createdAt: row.createdAt }),
     ...(fields.includes('UPDATED_AT') && { updatedAt: row.updatedAt }),
     ...(fields.includes('EXPIRE_TIME') &&

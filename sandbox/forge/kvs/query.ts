@@ -1,7 +1,15 @@
 import { z } from 'zod';
-import { isObject } from '../../json';
 import { NotEmulatedError } from '../../twin';
-import { checkRange, conditions, type RangeCondition, rangeCondition, type Test, toBounds, toTest } from './conditions';
+import {
+  checkRange,
+  conditions,
+  passes,
+  type RangeCondition,
+  rangeCondition,
+  type Test,
+  toBounds,
+  toTest,
+} from './conditions';
 import { readCursor, writeCursor } from './cursor';
 import { type KeySpaces, NO_PARTITION, partitionText } from './key-spaces';
 import { type KvsCall, type Operations, operation, type Success } from './operation';
@@ -52,15 +60,14 @@ export function queryOperations({ rows, keySpaces }: { rows: Rows; keySpaces: Ke
   function page(call: KvsCall, { range, test, limit, cursor, query, metadataFields, ...at }: Page): Success {
     const after = readCursor(cursor, query);
     const bounds = toBounds(range);
-    const found = rows.scan({ ...call, ...at, bounds, after, limit: limit + 1 });
+    const found = rows.scan({ installation: call.installation, now: call.now, ...at, bounds, after, limit: limit + 1 });
     const read = found.slice(0, limit);
-    const matching = read.filter(({ value }) => test === undefined || (isObject(value) && test(value)));
+    const matching = test === undefined ? read : read.filter(({ text }) => passes(text, test));
     const last = found.length > limit ? read.at(-1) : undefined;
-    const body = {
-      data: matching.map((row) => renderRow(row, metadataFields)),
-      ...(last !== undefined && { cursor: writeCursor({ span: last.span, key: last.key }, query) }),
-    };
-    return { status: 200, body, empty: matching.length === 0 };
+    const data = matching.map((row) => renderRow(row, metadataFields)).join(',');
+    const next = last && JSON.stringify(writeCursor({ span: last.span, key: last.key }, query));
+    const text = next === undefined ? `{"data":[${data}]}` : `{"data":[${data}],"cursor":${next}}`;
+    return { status: 200, text, empty: matching.length === 0 };
   }
 
   return {

@@ -26,7 +26,7 @@ export function createRates(limits: RateLimits) {
   }
 
   const unitWindow = (call: KvsCall, kind: KvsOperation['kind']) =>
-    windowOf(JSON.stringify([call.installation, kind]), call.now, 60_000);
+    windowOf(`${kind} ${call.installation}`, call.now, 60_000);
 
   return {
     /** Throws if the request exceeds a limit. A read counts as one unit here, as its size isn't known yet. */

@@ -4,7 +4,8 @@ import { prepareTables, scanSql } from './tables';
 
 /** Plain keys, secrets, and each entity have separate key spaces. */
 export type RowId = { installation: string; space: string; key: string };
-export type Row = { key: string; value: unknown; createdAt: number; updatedAt: number; expiresAt?: number };
+/** `text` is the value's JSON. Most reads only pass it on, so it stays unparsed. */
+export type Row = { key: string; text: string; createdAt: number; updatedAt: number; expiresAt?: number };
 export type Entry = { index: string; partition: string; span: string | number };
 export type ScannedRow = Row & { span: string | number };
 
@@ -29,8 +30,13 @@ export function openRows(database: DatabaseSync) {
   const statements = prepareTables(database);
   const prepare = cacheStatements(database);
 
-  /** Until the next write, purging again at this time would find nothing. */
-  let purgedAt: number | undefined;
+  /** No row expires before this time. */
+  let nextPurgeAt = Number.NEGATIVE_INFINITY;
+
+  function retire({ installation, space, key }: RowId, goneAt: number) {
+    statements.retire.run(installation, space, key, goneAt);
+    nextPurgeAt = Math.min(nextPurgeAt, goneAt);
+  }
 
   function addEntries(id: RowId, row: number, entries: readonly Entry[]) {
     for (const { index, partition, span } of entries) {
@@ -41,16 +47,17 @@ export function openRows(database: DatabaseSync) {
   return {
     /** Deletes expired rows. Call this with the current time before using the methods below. */
     purge(now: number) {
-      if (now !== purgedAt) statements.purge.run(now);
-      purgedAt = now;
+      if (now < nextPurgeAt) return;
+      statements.purge.run(now);
+      nextPurgeAt = Number(statements.firstGone.get()?.gone_at ?? Number.POSITIVE_INFINITY);
     },
 
     find({ installation, space, key }: RowId): Row | undefined {
       const row = statements.find.get(installation, space, key);
-      return row === undefined ? undefined : toRow(row);
+      return row === undefined ? undefined : toRow(key, row);
     },
 
-    /** Undefined if there is no such row. Unlike `find`, this doesn't parse the value. */
+    /** Undefined if there is no such row. Unlike `find`, this doesn't copy the value. */
     createdAtOf({ installation, space, key }: RowId): number | undefined {
       const row = statements.createdAt.get(installation, space, key);
       return row === undefined ? undefined : Number(row.created_at);
@@ -58,12 +65,13 @@ export function openRows(database: DatabaseSync) {
 
     put(id: RowId, row: Row, lifetime: Lifetime, entries: readonly Entry[]) {
       const { installation, space, key } = id;
-      statements.retire.run(installation, space, key, lifetime.visibleFrom);
+      retire(id, lifetime.visibleFrom);
+      nextPurgeAt = Math.min(nextPurgeAt, lifetime.removedAt ?? nextPurgeAt);
       const inserted = statements.insert.run(
         installation,
         space,
         key,
-        JSON.stringify(row.value),
+        row.text,
         row.createdAt,
         row.updatedAt,
         row.expiresAt ?? null,
@@ -73,15 +81,14 @@ export function openRows(database: DatabaseSync) {
       addEntries(id, Number(inserted.lastInsertRowid), entries);
     },
 
-    remove: ({ installation, space, key }: RowId, visibleFrom: number) =>
-      void statements.retire.run(installation, space, key, visibleFrom),
+    remove: retire,
 
     scan({ installation, space, index, partition, bounds, order, after, limit, now }: Scan): ScannedRow[] {
       const next = `AND (e.span, e.key) ${order === 'ASC' ? '>' : '<'} (?, ?)`;
       const statement = prepare(scanSql(`${bounds.sql} ${after === undefined ? '' : next}`, order));
       const values: SQLInputValue[] = [installation, space, index, partition, now, ...bounds.values];
       if (after !== undefined) values.push(after.span, after.key);
-      return statement.all(...values, limit).map((row) => ({ ...toRow(row), span: toSpan(row.span) }));
+      return statement.all(...values, limit).map((row) => ({ ...toRow(String(row.key), row), span: toSpan(row.span) }));
     },
 
     dump: (installation: string, now: number) =>
@@ -109,7 +116,6 @@ export function openRows(database: DatabaseSync) {
 
     /** Runs `work` atomically. Uses a savepoint because a transaction may already be open on this connection. */
     atomically<T>(work: () => T): T {
-      purgedAt = undefined;
       statements.begin.run();
       try {
         const result = work();
@@ -125,12 +131,12 @@ export function openRows(database: DatabaseSync) {
   };
 }
 
-const toRow = (row: Record<string, SQLOutputValue>): Row => ({
-  key: String(row.key),
-  value: JSON.parse(String(row.value)) as unknown,
+const toRow = (key: string, row: Record<string, SQLOutputValue>): Row => ({
+  key,
+  text: String(row.value),
   createdAt: Number(row.created_at),
   updatedAt: Number(row.updated_at),
-  ...(row.expires_at !== null && { expiresAt: Number(row.expires_at) }),
+  expiresAt: row.expires_at === null ? undefined : Number(row.expires_at),
 });
 
 const toSpan = (span: SQLOutputValue | undefined) => (typeof span === 'number' ? span : String(span));

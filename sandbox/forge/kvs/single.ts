@@ -5,7 +5,7 @@ import { readOptions, renderRow, writeOptions } from './options';
 import { keyNotFound } from './refusal';
 import type { Row } from './rows';
 import { checkKey } from './values';
-import type { Item, Writer } from './write';
+import { type Item, toItem, type Writer } from './write';
 
 const getBody = z.strictObject({ key: z.string(), options: readOptions.optional() });
 const setBody = z.strictObject({ key: z.string(), value: z.unknown().optional(), options: writeOptions.optional() });
@@ -20,7 +20,7 @@ export function singleOperations({ keySpaces, writer }: { keySpaces: KeySpaces; 
     checkKey(key);
     const row = writer.find(call, keySpace, key);
     if (row === undefined) throw keyNotFound();
-    return { status: 200, body: renderRow(row, options?.metadataFields) };
+    return { status: 200, text: renderRow(row, options?.metadataFields) };
   }
 
   function set(call: Call, keySpace: KeySpace, item: Item): Success {
@@ -54,9 +54,7 @@ export function singleOperations({ keySpaces, writer }: { keySpaces: KeySpaces; 
   };
 }
 
-const toItem = ({ key, value, options }: z.infer<typeof setBody>): Item => ({ key, value, options });
-
 function answer(rows: Record<'PREVIOUS' | 'LATEST', Row | undefined>, options: Item['options']): Success {
   const row = options?.returnValue === undefined ? undefined : rows[options.returnValue];
-  return row === undefined ? NO_CONTENT : { status: 200, body: renderRow(row, options?.returnMetadataFields) };
+  return row === undefined ? NO_CONTENT : { status: 200, text: renderRow(row, options?.returnMetadataFields) };
 }

@@ -25,7 +25,7 @@ const TABLES = `
   CREATE TABLE IF NOT EXISTS kvs_index (space TEXT PRIMARY KEY, fingerprint TEXT NOT NULL);
 `;
 
-const ROW = 'r.key, r.value, r.created_at, r.updated_at, r.expires_at';
+const ROW = 'r.value, r.created_at, r.updated_at, r.expires_at';
 const IS_LIVE_ROW = 'installation = ? AND space = ? AND key = ? AND live = 1';
 
 /** The statements that are the same for every request. */
@@ -46,6 +46,7 @@ export function prepareTables(database: DatabaseSync) {
     ),
     insertEntry: database.prepare('INSERT INTO kvs_entry VALUES (?, ?, ?, ?, ?, ?, ?)'),
     purge: database.prepare('DELETE FROM kvs_row WHERE gone_at <= ?'),
+    firstGone: database.prepare('SELECT gone_at FROM kvs_row WHERE gone_at IS NOT NULL ORDER BY gone_at LIMIT 1'),
     dump: database.prepare(
       `SELECT space, key, value FROM kvs_row
        WHERE installation = ? AND live = 1 AND (gone_at IS NULL OR gone_at > ?) ORDER BY space, key`,
@@ -66,6 +67,6 @@ export function prepareTables(database: DatabaseSync) {
  * has the same value. With a bare `?`, SQLite compiles the statement again on every run.
  */
 export const scanSql = (where: string, order: 'ASC' | 'DESC') =>
-  `SELECT ${ROW}, e.span FROM kvs_entry e CROSS JOIN kvs_row r ON r.id = e.row
+  `SELECT ${ROW}, e.key, e.span FROM kvs_entry e CROSS JOIN kvs_row r ON r.id = e.row
    WHERE e.installation = ? AND e.space = ? AND e.index_name = ? AND e.partition = ? AND r.seen_from <= ? ${where}
    ORDER BY e.span ${order}, e.key ${order} LIMIT ? + 0`.replaceAll('?', '+?');

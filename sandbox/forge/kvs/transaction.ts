@@ -1,14 +1,12 @@
 import { z } from 'zod';
-import { isObject } from '../../json';
 import { NotEmulatedError } from '../../twin';
-import { conditions, type Test, toTest } from './conditions';
+import { conditions, passes, type Test, toTest } from './conditions';
 import type { KeySpace, KeySpaces } from './key-spaces';
 import { type KvsCall, NO_CONTENT, type Operations, operation } from './operation';
 import { checkTtlOnly, writeOptions } from './options';
 import { badRequest, conditionFailed, unprocessable } from './refusal';
-import type { Rows } from './rows';
-import { checkKey, jsonBytes } from './values';
-import type { Writer } from './write';
+import { checkKey } from './values';
+import { toItem, type Writer } from './write';
 
 const MAX_OPERATIONS = 25;
 export const MAX_PAYLOAD_BYTES = 4_000_000;
@@ -29,9 +27,8 @@ type Body = z.infer<typeof body>;
 
 type Step = { key: string; keySpace: KeySpace; test: Test | undefined; apply(call: KvsCall): void };
 
-export function transactionOperations(deps: { rows: Rows; keySpaces: KeySpaces; writer: Writer }): Operations {
-  const { rows, keySpaces, writer } = deps;
-
+/** Like every write, a transaction is undone as a whole if it is refused. */
+export function transactionOperations({ keySpaces, writer }: { keySpaces: KeySpaces; writer: Writer }): Operations {
   function toStep(
     { key, entityName, conditions: filters }: Target,
     apply: (call: KvsCall, keySpace: KeySpace) => void,
@@ -45,7 +42,7 @@ export function transactionOperations(deps: { rows: Rows; keySpaces: KeySpaces; 
 
   function setStep({ key, value, options, ...at }: z.infer<typeof setTarget>): Step {
     checkTtlOnly(options);
-    const item = { key, value, options };
+    const item = toItem({ key, value, options });
     const step = toStep({ key, ...at }, (call, keySpace) => void writer.put(call, keySpace, item));
     writer.check(step.keySpace, item);
     return step;
@@ -63,31 +60,29 @@ export function transactionOperations(deps: { rows: Rows; keySpaces: KeySpaces; 
     const row = writer.find(call, keySpace, key);
     // Forge doesn't document conditions on a missing entity. Here they always fail, even NOT_EXISTS, so an app must
     // use the key policy FAIL_IF_EXISTS to create one.
-    if (row === undefined || !isObject(row.value) || !test(row.value)) throw conditionFailed();
+    if (row === undefined || !passes(row.text, test)) throw conditionFailed();
   }
 
   return {
     transaction: operation('write', body, (call, request) => {
-      checkTransaction(request);
+      checkTransaction(request, call.bytes);
       const steps = [
         ...(request.set ?? []).map(setStep),
         ...(request.delete ?? []).map(deleteStep),
         ...(request.check ?? []).map(checkStep),
       ];
-      rows.atomically(() => {
-        for (const step of steps) checkCondition(call, step);
-        for (const step of steps) step.apply(call);
-      });
+      for (const step of steps) checkCondition(call, step);
+      for (const step of steps) step.apply(call);
       return NO_CONTENT;
     }),
   };
 }
 
 /** Applies Forge's rule "Each key can only be used once" literally, even to the same key in two entities. */
-function checkTransaction(request: Body) {
+function checkTransaction(request: Body, bytes: number) {
   const keys = [request.set, request.delete, request.check].flatMap((targets = []) => targets.map(({ key }) => key));
   if (keys.length === 0) throw new NotEmulatedError('a transaction without operations');
   if (keys.length > MAX_OPERATIONS) throw unprocessable(`more than ${MAX_OPERATIONS} operations`);
   if (new Set(keys).size < keys.length) throw badRequest('KEY_DUPLICATION_ERROR', 'Duplicate key found in request');
-  if (jsonBytes(request) > MAX_PAYLOAD_BYTES) throw badRequest('MAX_SIZE', 'The transaction exceeds 4 MB.');
+  if (bytes > MAX_PAYLOAD_BYTES) throw badRequest('MAX_SIZE', 'The transaction exceeds 4 MB.');
 }

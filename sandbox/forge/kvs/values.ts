@@ -23,9 +23,9 @@ export function checkKey(key: string) {
   if (!KEY.test(key)) throw badRequest('INVALID_KEY', `The provided key does not match the regex: ${KEY}`);
 }
 
-export function checkValue(value: unknown, maxBytes: number) {
+export function checkValue(value: unknown, maxBytes: number, text = JSON.stringify(value)) {
   if (value === undefined || value === null) throw unprocessable('a value must not be null');
-  if (jsonBytes(value) > maxBytes) {
+  if (Buffer.byteLength(text) > maxBytes) {
     throw badRequest('MAX_SIZE', 'The provided value has exceeded the maximum size limit.');
   }
   if (depthOf(value) > MAX_DEPTH) {

@@ -8,7 +8,17 @@ const MAX_REMOVAL_DELAY_MS = 48 * 3_600_000;
 
 export type Writer = ReturnType<typeof createWriter>;
 
-export type Item = { key: string; value: unknown; options?: WriteOptions | undefined };
+type Sent = { key: string; value?: unknown; options?: WriteOptions | undefined };
+
+/** `text` is the value's JSON. */
+export type Item = Sent & { text: string };
+
+export const toItem = ({ key, value, options }: Sent): Item => ({
+  key,
+  value,
+  text: JSON.stringify(value) ?? '',
+  options,
+});
 
 export function createWriter(deps: { rows: Rows; random: () => number; indexLagMs: () => number }) {
   const { rows, random, indexLagMs } = deps;
@@ -20,13 +30,13 @@ export function createWriter(deps: { rows: Rows; random: () => number; indexLagM
   });
 
   /** Runs all checks that don't need stored data. */
-  function check(keySpace: KeySpace, { key, value, options = {} }: Item) {
-    keySpace.check(key, value);
+  function check(keySpace: KeySpace, { key, value, text, options = {} }: Item) {
+    keySpace.check(key, value, text);
     checkOptions(options);
     ttlMs(options.ttl);
   }
 
-  function put(call: KvsCall, keySpace: KeySpace, { key, value, options = {} }: Item): Row {
+  function put(call: KvsCall, keySpace: KeySpace, { key, value, text, options = {} }: Item): Row {
     const id = rowId(call, keySpace, key);
     const createdAt = rows.createdAtOf(id);
     // Forge doesn't document whether an expired key that isn't removed yet counts as existing. Here it does, which is
@@ -37,10 +47,10 @@ export function createWriter(deps: { rows: Rows; random: () => number; indexLagM
     const expiresAt = ttl === undefined ? undefined : call.now + ttl;
     const latest: Row = {
       key,
-      value,
+      text,
       createdAt: createdAt ?? call.now,
       updatedAt: call.now,
-      ...(expiresAt !== undefined && { expiresAt }),
+      expiresAt,
     };
     const removedAt = expiresAt === undefined ? undefined : Math.ceil(expiresAt + random() * MAX_REMOVAL_DELAY_MS);
     rows.put(id, latest, { visibleFrom: call.now + indexLagMs(), removedAt }, keySpace.entries(key, value));

@@ -3,6 +3,7 @@ import { asRecord } from '../../../src/base/shared/parse';
 import { ANA, givenDesk } from '../../assignments/router/given-desk';
 import { copyWork } from '../../support/held-work';
 import { openHelpDesk } from '../../support/help-desk';
+import { bodyOf } from '../../support/kvs';
 import { accepted } from '../../support/story';
 
 const COPIES = 320;
@@ -28,7 +29,7 @@ async function givenOpenWork(kind: 'held' | 'waiting' = 'held') {
     const answer = await handle(installation, path, body);
     const { entityName, partition } = asRecord(body);
     if (entityName === 'assignment' && partition !== undefined)
-      listed.push(...[asRecord(answer.body).data ?? []].flat().map(() => sandbox.clock.now()));
+      listed.push(...[bodyOf(answer).data ?? []].flat().map(() => sandbox.clock.now()));
     return answer;
   };
   return {
@@ -115,7 +116,7 @@ describe('a check of several pages', () => {
       const { cursor } = asRecord(body);
       const isStale = cursor !== undefined && givenAt.get(cursor) !== clock.now();
       const answer = await handle(installation, path, isStale ? { ...asRecord(body), cursor: 'stale' } : body);
-      givenAt.set(asRecord(answer.body).cursor, clock.now());
+      givenAt.set(bodyOf(answer).cursor, clock.now());
       return answer;
     };
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { restore } from '../../stored/fixtures';
 import { handlers } from '../../support/handlers';
+import { bodyOf } from '../../support/kvs';
 import { accepted, openStory, PEOPLE, type Story } from '../../support/story';
 import { addWebhook, DEPLOYS } from '../../support/webhooks';
 
@@ -23,7 +24,7 @@ async function secretUrls(story: Story): Promise<readonly string[]> {
   const { kvs, world } = story.sandbox;
   const keys = rowsOf(story).filter(({ key }) => key.startsWith('webhook-url'));
   const read = keys.map(({ key }) => kvs.handle(world.site.installationId, '/api/v1/secret/get', { key }));
-  return (await Promise.all(read)).flatMap(({ body }) => Object(body).value.url ?? []);
+  return (await Promise.all(read)).flatMap((answer) => bodyOf(answer).value.url ?? []);
 }
 
 async function expectInUse(story: Story, expected: string): Promise<void> {
