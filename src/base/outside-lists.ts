@@ -32,14 +32,13 @@ export const readableEntries = <T>(entry: z.ZodMiniType<T>) =>
   );
 
 /** Like `readableEntries`, for a list that is sent as an object. */
-export const readableMembers = <T>(member: z.ZodMiniType<T>) =>
-  z.pipe(
+export function readableMembers<T>(member: z.ZodMiniType<T>) {
+  const entries = readableEntries(z.tuple([z.string(), member]));
+  return z.pipe(
     z.record(z.string(), z.unknown()),
-    z.transform(
-      (sent): Readonly<Record<string, T>> =>
-        Object.fromEntries(readableEntries(z.tuple([z.string(), member])).parse(Object.entries(sent))),
-    ),
+    z.transform((sent): Readonly<Record<string, T>> => Object.fromEntries(entries.parse(Object.entries(sent)))),
   );
+}
 
 const INCOMPLETE = 'list-incomplete';
 

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { Ajv2020 } from 'ajv/dist/2020';
 import addFormats from 'ajv-formats';
 import { parse } from 'yaml';
+import { remembered } from '../../src/base/time/remembered';
 import { parametersIn } from '../../src/features/web-api/endpoint';
 
 type Body = { content: { 'application/json': { schema: object } } };
@@ -25,8 +26,13 @@ export const OPERATIONS = Object.entries(paths).flatMap(([path, methods]) =>
   Object.entries(methods).map(([method, operation]) => ({ ...operation, path, method: method.toUpperCase() })),
 );
 
+const validatorOf = remembered(
+  (schema: object | false) => ajv.compile({ allOf: [schema], components }),
+  (schema) => JSON.stringify(schema),
+);
+
 function assertFits(schema: object | undefined, value: unknown): void {
-  const validate = ajv.compile({ allOf: [schema ?? false], components });
+  const validate = validatorOf(schema ?? false);
   assert(validate(value), `${JSON.stringify(validate.errors)} in ${JSON.stringify(value)}`);
 }
 

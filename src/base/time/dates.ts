@@ -1,5 +1,6 @@
 import type { Instant } from '../shared/brand';
 import { DAY_MS } from '../shared/durations';
+import { formatterFor } from './instant';
 
 // Dates are written `YYYY-MM-DD`.
 
@@ -8,7 +9,7 @@ import { DAY_MS } from '../shared/durations';
  * 8601.
  */
 export const dateFormatterFor = (timeZone: string): ((at: Instant) => string) =>
-  new Intl.DateTimeFormat('sv-SE', { timeZone }).format;
+  formatterFor('sv-SE', { timeZone }).format;
 
 export const addDays = (date: string, days: number): string =>
   new Date(Date.parse(date) + days * DAY_MS).toISOString().slice(0, 10);

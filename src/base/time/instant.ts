@@ -1,14 +1,18 @@
 import type { Instant } from '../shared/brand';
+import { remembered } from './remembered';
 
 /** The last instant that a `Date` can hold. */
 export const NEVER: Instant = 8.64e15;
 
-// Formatters are created on each call, because creating them at load time would delay the first click after a cold
-// start.
+/** Creating a formatter is slow. Each is created at its first use, so that none delays a click after a cold start. */
+export const formatterFor = remembered(
+  (locale: string | undefined, options: Intl.DateTimeFormatOptions) => new Intl.DateTimeFormat(locale, options),
+  (locale, options) => `${locale} ${JSON.stringify(options)}`,
+);
 
 /** The time of day in a time zone, as `HH:MM`. */
 export const timeOfDay = (timeZone: string, at: Instant): string =>
-  new Intl.DateTimeFormat('en-GB', { timeZone, hourCycle: 'h23', hour: '2-digit', minute: '2-digit' }).format(at);
+  formatterFor('en-GB', { timeZone, hourCycle: 'h23', hour: '2-digit', minute: '2-digit' }).format(at);
 
 /** Skips names that this runtime doesn't know, which a profile in Slack or Jira can have. */
 export const firstKnownZone = (...names: readonly (string | undefined)[]): string | undefined =>
@@ -16,7 +20,7 @@ export const firstKnownZone = (...names: readonly (string | undefined)[]): strin
 
 function isKnownZone(timeZone: string): boolean {
   try {
-    return timeZone === 'UTC' || Boolean(new Intl.DateTimeFormat('en-US', { timeZone }));
+    return timeZone === 'UTC' || Boolean(formatterFor('en-US', { timeZone }));
   } catch (error) {
     if (error instanceof RangeError) return false;
     throw error;
@@ -25,11 +29,11 @@ function isKnownZone(timeZone: string): boolean {
 
 /** "5:00 PM CET". */
 export const clockTime = (at: Instant, timeZone = 'UTC'): string =>
-  `${new Intl.DateTimeFormat('en-US', { timeZone, timeStyle: 'short' }).format(at).replace(/\s/g, ' ')} ${zoneName(at, timeZone)}`;
+  `${formatterFor('en-US', { timeZone, timeStyle: 'short' }).format(at).replace(/\s/g, ' ')} ${zoneName(at, timeZone)}`;
 
 /** "Dec 22, 2026". */
 export const calendarDay = (at: Instant, timeZone = 'UTC'): string =>
-  new Intl.DateTimeFormat('en-US', { timeZone, dateStyle: 'medium' }).format(at);
+  formatterFor('en-US', { timeZone, dateStyle: 'medium' }).format(at);
 
 /** "Dec 22, 2026, 5:00 PM CET". */
 export const dayAndTime = (at: Instant, timeZone?: string): string =>
@@ -40,7 +44,7 @@ export const formatUtc = (at: Instant): string => dayAndTime(at);
 /** Each locale abbreviates only the zones of its own region, and gives the others as an offset from GMT. */
 export function zoneName(at: Instant, timeZone = 'UTC'): string {
   const nameIn = (locale: string): string =>
-    new Intl.DateTimeFormat(locale, { timeZone, timeZoneName: 'short' })
+    formatterFor(locale, { timeZone, timeZoneName: 'short' })
       .formatToParts(at)
       .find(({ type }) => type === 'timeZoneName')?.value ?? timeZone;
   const american = nameIn('en-US');

@@ -1,5 +1,6 @@
 import type { Temporal } from 'temporal-polyfill/implementation';
 import type { Instant } from '../shared/brand';
+import { remembered } from './remembered';
 
 /** A time of day (`HH:MM`) on certain days of the week, numbered 1 (Monday) to 7 (Sunday). */
 type WeeklyTime = { readonly at: string; readonly days: readonly number[] };
@@ -48,7 +49,9 @@ function nextAfter({ at, days }: WeeklyTime, { timeZone, after, today }: SearchS
  * If the local time occurs twice, returns the earlier instant. If a clock change skips it, returns the moment of the
  * change.
  */
-export function instantOf(day: Temporal.PlainDate, time: string, timeZone: string): Instant {
+export const instantOf = remembered(findInstant, (day, time, timeZone) => `${day} ${time} ${timeZone}`);
+
+function findInstant(day: Temporal.PlainDate, time: string, timeZone: string): Instant {
   const wanted = day.toPlainDateTime(time);
   const resolved = wanted.toZonedDateTime(timeZone);
   if (resolved.toPlainDateTime().equals(wanted)) return resolved.epochMilliseconds;

@@ -1,5 +1,5 @@
 import { type Instant, isExternal, type PersonId, toPersonId } from '../../base/shared/brand';
-import { formatUtc } from '../../base/time/instant';
+import { formatterFor, formatUtc } from '../../base/time/instant';
 import type { People } from '../../site/people/core/model';
 import { dateElement } from '../blocks/elements';
 import type { Format, Phrase, PhrasePart } from './phrase';
@@ -57,7 +57,7 @@ type LanguageContext = {
 };
 
 const timeIn = ({ language, timeZone = 'UTC' }: LanguageContext, at: Instant): string =>
-  `${new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short', timeZone }).format(at)} ${timeZone}`;
+  `${formatterFor(language, { dateStyle: 'medium', timeStyle: 'short', timeZone }).format(at)} ${timeZone}`;
 
 function canShowName({ people, isRichText }: LanguageContext, id: PersonId): boolean {
   if (isExternal(id)) return true;

@@ -1,6 +1,6 @@
 import type { Instant } from '../../base/shared/brand';
 import { html } from '../../base/shared/html';
-import { clockTime } from '../../base/time/instant';
+import { clockTime, formatterFor } from '../../base/time/instant';
 import type { Mail } from '../../clients/mail/mail-api';
 import { oneLine } from '../../clients/mail/text';
 import { changeLines } from './changes';
@@ -113,7 +113,7 @@ function settingsLink({ pagePath, row }: ReaderContext, siteUrl: string | undefi
 /** "Tue, Dec 22, 5:00 PM CET". The year is left out if it is the same as at `sentAt`. */
 export function mailTime(at: Instant, timeZone = 'UTC', sentAt?: Instant): string {
   const format = (options: Intl.DateTimeFormatOptions, instant = at) =>
-    new Intl.DateTimeFormat('en-US', { ...options, timeZone }).format(instant);
+    formatterFor('en-US', { ...options, timeZone }).format(instant);
   const isSameYear = sentAt !== undefined && format({ year: 'numeric' }) === format({ year: 'numeric' }, sentAt);
   const day = format({ weekday: 'short', month: 'short', day: 'numeric', year: isSameYear ? undefined : 'numeric' });
   return `${day}, ${clockTime(at, timeZone)}`;

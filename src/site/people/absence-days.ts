@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import type { Instant } from '../../base/shared/brand';
 import { isDate } from '../../base/time/check-calendar';
 import { addDays, dateFormatterFor } from '../../base/time/dates';
-import { NEVER } from '../../base/time/instant';
+import { formatterFor, NEVER } from '../../base/time/instant';
 import { loadWallClock } from '../../base/time/wall-clock';
 import type { Absence } from './core/absence';
 
@@ -47,4 +47,4 @@ export function daysOf({ from, until, timeZone }: ZonedAbsence, personsZone: str
 
 /** "Wed, Oct 14" */
 export const formatDayIn = (at: Instant, timeZone: string): string =>
-  new Intl.DateTimeFormat('en-US', { weekday: 'short', month: 'short', day: 'numeric', timeZone }).format(at);
+  formatterFor('en-US', { weekday: 'short', month: 'short', day: 'numeric', timeZone }).format(at);
