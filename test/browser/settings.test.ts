@@ -132,7 +132,8 @@ it('requires a default channel before channel delivery can be saved, and tests S
   const form = page.getByRole('tabpanel', { name: 'General' });
 
   await form.getByLabel('Action buttons').uncheck();
-  await form.getByRole('radio', { name: 'Both' }).check();
+  await form.getByRole('radio', { name: 'Both' }).click();
+  await form.getByRole('radio', { name: 'Both', checked: true }).waitFor();
   const needsChannel = form.getByText('Choose a default channel');
   await needsChannel.waitFor();
   await chooseChannel(form, 'Default channel', 'releases');

@@ -96,7 +96,8 @@ it('moves no control when the delivery mode is changed', async () => {
   const page = await open('slack');
   const places = await placesOf(page.locator('input:visible'));
 
-  await page.getByRole('radio', { name: 'Channel' }).check();
+  await page.getByRole('radio', { name: 'Channel' }).click();
+  await page.getByRole('radio', { name: 'Channel', checked: true }).waitFor();
 
   await page.getByText('default channel can read titles. If a member with an account can’t open a space').waitFor();
   expect(await placesOf(page.locator('input:visible'))).toEqual(places);
