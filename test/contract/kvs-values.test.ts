@@ -175,3 +175,13 @@ it('has no values after the store is cleared', async () => {
   expect(await kvs.get('k')).toBeUndefined();
   expect((await kvs.query().getMany()).results).toEqual([]);
 });
+
+it('removes a key that expires before queries can see it', async () => {
+  const { kvs, clock } = givenKvs({ indexLagMs: 5_000 });
+  await kvs.get('brief');
+  await kvs.set('brief', 1, { ttl: { value: 1, unit: 'SECONDS' } });
+
+  clock.advance(1_000);
+
+  expect(await kvs.get('brief')).toBeUndefined();
+});

@@ -174,3 +174,14 @@ it.each([
 ])('ends the date %s at midnight in %s', (date, zone, expected) => {
   expect(new Date(wallClock.endOfDate(zone, date)).toISOString()).toBe(expected);
 });
+
+it('tells apart zones, days, and times of day that it has seen before', () => {
+  const after = '2026-03-02T00:00:00Z';
+
+  expect([
+    next('08:00', [1], 'UTC', after),
+    next('08:00', [1], 'Europe/Berlin', after),
+    next('08:00', [2], 'UTC', after),
+    next('09:00', [1], 'UTC', after),
+  ]).toEqual(['03-02T08', '03-02T07', '03-03T08', '03-02T09'].map((each) => `2026-${each}:00:00.000Z`));
+});
