@@ -1,7 +1,8 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Short files that run for minutes. Vitest would guess from their size, start them last, and leave a core idle. */
-const LONGEST = /\/(even-days|odd-days|busiest-hour|deaths|wide-site|accessibility)\.test\.ts$/;
+const LONGEST =
+  /\/(even-days|odd-days|busiest-hour|cheating|deaths|every-write|obstacles|renewals|wide-site|accessibility|chapters)\.test\.ts$/;
 
 const isLong = ({ moduleId }: TestSpecification): number => Number(LONGEST.test(moduleId));
 const isSimulation = ({ project }: TestSpecification): number => Number(project.name === 'simulation');
