@@ -185,3 +185,16 @@ it('removes a key that expires before queries can see it', async () => {
 
   expect(await kvs.get('brief')).toBeUndefined();
 });
+
+it('stores nothing of a transaction that fails halfway', async () => {
+  // The store draws a random number for each key that expires.
+  const { kvs } = givenKvs({ random: () => expect.unreachable('the store broke') });
+  const transaction = kvs
+    .transact()
+    .set('first', 1)
+    .set('second', 2, undefined, { ttl: { value: 1, unit: 'DAYS' } });
+
+  await expect(transaction.execute()).rejects.toThrow('the store broke');
+
+  expect(await kvs.get('first')).toBeUndefined();
+});

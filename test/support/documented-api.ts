@@ -29,6 +29,7 @@ export const OPERATIONS = Object.entries(paths).flatMap(([path, methods]) =>
 const validatorOf = remembered(
   (schema: object | false) => ajv.compile({ allOf: [schema], components }),
   (schema) => JSON.stringify(schema),
+  Number.POSITIVE_INFINITY,
 );
 
 function assertFits(schema: object | undefined, value: unknown): void {

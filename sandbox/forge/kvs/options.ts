@@ -43,18 +43,16 @@ export function ttlMs(ttl: WriteOptions['ttl']): number | undefined {
   return ms;
 }
 
-/** The JSON of a row as returned to the app: its name, its value, and the requested metadata. */
+/** The JSON of a row as returned to the app: its key, its value, and the requested metadata. */
 export function renderRow(row: Row, fields: readonly MetadataField[] = [], entityName?: string): string {
-  const name = JSON.stringify({ key: row.key, entityName }).slice(0, -1);
-  const metadata = JSON.stringify(metadataOf(row, fields)).slice(1);
-  return `${name},"value":${row.text}${metadata === '}' ? '' : ','}${metadata}`;
-}
-
-function metadataOf(row: Row, fields: readonly MetadataField[]): object {
-  return {
+  const withoutValue = JSON.stringify({
+    key: row.key,
+    entityName,
     ...(fields.includes('CREATED_AT') && { createdAt: row.createdAt }),
     ...(fields.includes('UPDATED_AT') && { updatedAt: row.updatedAt }),
     ...(fields.includes('EXPIRE_TIME') &&
       row.expiresAt !== undefined && { expireTime: new Date(row.expiresAt).toISOString() }),
-  };
+  });
+  // The value is JSON already, so it goes in before the closing brace.
+  return `${withoutValue.slice(0, -1)},"value":${row.text}}`;
 }

@@ -27,7 +27,7 @@ type Body = z.infer<typeof body>;
 
 type Step = { key: string; keySpace: KeySpace; test: Test | undefined; apply(call: KvsCall): void };
 
-/** Like every write, a transaction is undone as a whole if it is refused. */
+/** `kvs.ts` runs every write atomically, so a transaction that fails halfway stores nothing. */
 export function transactionOperations({ keySpaces, writer }: { keySpaces: KeySpaces; writer: Writer }): Operations {
   function toStep(
     { key, entityName, conditions: filters }: Target,

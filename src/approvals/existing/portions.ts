@@ -6,6 +6,7 @@ import { hourOf } from '../../base/shared/durations';
 import { withoutNewer } from '../../base/shared/newer-rows';
 import { inParallel } from '../../base/shared/parallel';
 import { asRecord } from '../../base/shared/parse';
+import { formatterFor } from '../../base/time/instant';
 import { loadWallClock } from '../../base/time/wall-clock';
 import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';
 import { RUN_STATE } from '../definition/definition-codec';
@@ -79,7 +80,7 @@ async function startNextPages(services: ApprovalServices, spaceId: string, run: 
  * The next weekday at the hour when the run began. Minutes are dropped, because the hourly job can run at any minute.
  */
 async function findNextPortionTime({ startedAt, timeZone }: ExistingRun, after: Instant): Promise<Instant> {
-  const hour = new Intl.DateTimeFormat('en-US', { timeZone, hour: '2-digit', hourCycle: 'h23' }).format(startedAt);
+  const hour = formatterFor('en-US', { timeZone, hour: '2-digit', hourCycle: 'h23' }).format(startedAt);
   return (await loadWallClock()).nextAfter({ at: `${hour}:00`, days: WEEKDAYS }, timeZone, after);
 }
 

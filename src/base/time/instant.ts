@@ -4,10 +4,14 @@ import { remembered } from './remembered';
 /** The last instant that a `Date` can hold. */
 export const NEVER: Instant = 8.64e15;
 
+/** Each takes about 30 KB of the function's memory. */
+const MAX_FORMATTERS = 200;
+
 /** Creating a formatter is slow. Each is created at its first use, so that none delays a click after a cold start. */
 export const formatterFor = remembered(
   (locale: string | undefined, options: Intl.DateTimeFormatOptions) => new Intl.DateTimeFormat(locale, options),
   (locale, options) => `${locale} ${JSON.stringify(options)}`,
+  MAX_FORMATTERS,
 );
 
 /** The time of day in a time zone, as `HH:MM`. */

@@ -17,6 +17,7 @@ export type WallClock = {
 
 /** A week plus one day, because the time may already have passed on the first day. */
 const DAYS_AHEAD = 8;
+const MAX_INSTANTS = 2_000;
 
 /** Loaded on demand, so that acknowledging a click doesn't wait for it. */
 export async function loadWallClock(): Promise<WallClock> {
@@ -49,7 +50,7 @@ function nextAfter({ at, days }: WeeklyTime, { timeZone, after, today }: SearchS
  * If the local time occurs twice, returns the earlier instant. If a clock change skips it, returns the moment of the
  * change.
  */
-export const instantOf = remembered(findInstant, (day, time, timeZone) => `${day} ${time} ${timeZone}`);
+export const instantOf = remembered(findInstant, (day, time, timeZone) => `${day} ${time} ${timeZone}`, MAX_INSTANTS);
 
 function findInstant(day: Temporal.PlainDate, time: string, timeZone: string): Instant {
   const wanted = day.toPlainDateTime(time);

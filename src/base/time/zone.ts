@@ -16,6 +16,7 @@ export async function loadZones(): Promise<Zones> {
   const { Temporal } = await import('temporal-polyfill/implementation');
   const epoch = new Temporal.PlainDate(1970, 1, 1);
   return (timeZone) => {
+    // `instantOf` keeps its results too, but turning a day's number into a date is slow by itself.
     const known = new Map<string, Instant>();
     return {
       dayOf(at) {

@@ -6,7 +6,7 @@ function givenDoubling() {
     if (value < 0) throw new RangeError('negative');
     return value * 2;
   });
-  return { compute, double: remembered(compute, String) };
+  return { compute, double: remembered(compute, String, 3) };
 }
 
 it('computes each result once', () => {
@@ -25,7 +25,7 @@ it('throws again for arguments that have failed', () => {
 
 it('forgets old results, so that a long-lived process does not grow', () => {
   const { compute, double } = givenDoubling();
-  for (let value = 0; value < 5_000; value += 1) double(value);
+  for (const value of [0, 1, 2, 3]) double(value);
   compute.mockClear();
 
   expect(double(0)).toBe(0);

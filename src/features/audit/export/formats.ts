@@ -1,5 +1,6 @@
 import { type Html, html } from '../../../base/shared/html';
 import { csvLine } from '../../../base/shared/text/csv';
+import { formatterFor } from '../../../base/time/instant';
 import type { ExportFormat, ExportGaps } from '../contract';
 import type { ExportJob } from './job';
 import { COLUMNS, type ExportRow } from './rows';
@@ -69,7 +70,7 @@ th, td { border-bottom: 1px solid #bbb; padding: 4pt 10pt 4pt 0; text-align: lef
 th:nth-child(2) { width: 38% } th:nth-child(4) { width: 30% } small { display: block; color: #444; font-size: 8pt; white-space: pre-line }`;
 
 function printable({ scope, startedAt, timeZone }: ExportJob): Writer {
-  const { format } = new Intl.DateTimeFormat('en-US', { dateStyle: 'medium', timeStyle: 'long', timeZone });
+  const { format } = formatterFor('en-US', { dateStyle: 'medium', timeStyle: 'long', timeZone });
   const period =
     scope.from === undefined ? `Until ${format(scope.to)}` : `From ${format(scope.from)} to ${format(scope.to)}`;
   const facts = (row: ExportRow, ...names: readonly (keyof ExportRow)[]): readonly Html[] =>
