@@ -4,7 +4,7 @@ import { defineTask } from '../base/ledger/task';
 import type { Instant } from '../base/shared/brand';
 import { DAY_MS, HOUR_MS, MAX_DELAY_SECONDS } from '../base/shared/durations';
 import { describeError, PermanentError } from '../base/shared/errors';
-import { inParallel } from '../base/shared/parallel';
+import { inParallelUpTo } from '../base/shared/parallel';
 import type { ScheduledJob, Services } from '../features/module';
 
 export const jobTask = defineTask(z.object({ type: z.literal('job'), name: z.string(), queuedAt: z.number() }));
@@ -41,7 +41,7 @@ export function createJobs({ modules, store, clock, queue, log }: Deps, run: (jo
       await push(when, jobs);
     } catch (error) {
       log.warn('jobs-not-queued', describeError(error));
-      await inParallel(jobs.length, jobs, (job) => run(job).catch(() => push(when, [job])));
+      await inParallelUpTo(jobs.length, jobs, (job) => run(job).catch(() => push(when, [job])));
     }
   }
 
@@ -70,7 +70,7 @@ export function createJobs({ modules, store, clock, queue, log }: Deps, run: (jo
     async start(when: Interval): Promise<void> {
       const due = allJobs.filter((job) => job.when === when);
       // Forge drops the tasks of an app that is uninstalled, so those jobs can't be queued.
-      if (when === 'uninstall') await inParallel(due.length, due, run);
+      if (when === 'uninstall') await inParallelUpTo(due.length, due, run);
       else await pushOrRun(when, due);
     },
 

@@ -6,7 +6,7 @@ import type { TaskWork } from '../base/ledger/task';
 import type { CommandTask } from '../base/ports';
 import { MAX_DELAY_SECONDS } from '../base/shared/durations';
 import { lazily } from '../base/shared/lazily';
-import { inParallel } from '../base/shared/parallel';
+import { inParallelUpTo } from '../base/shared/parallel';
 import { parseOrThrow } from '../base/shared/parse';
 import { chargeTo } from '../clients/atlassian/usage';
 import { gather, type Services } from '../features/module';
@@ -62,7 +62,7 @@ export function createDispatch(services: Services) {
         return [{ ...plan, cause: usageCauseOf(module) }];
       });
       const rows = await store.getMany(plans.flatMap(({ refs }) => refs));
-      await inParallel(plans.length, plans, ({ handle, cause }) => chargeTo(cause, () => handle(rows)));
+      await inParallelUpTo(plans.length, plans, ({ handle, cause }) => chargeTo(cause, () => handle(rows)));
     },
 
     /** Runs a task of the queue `commands` or `daily`, which differ only in their time limit. */

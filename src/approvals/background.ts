@@ -1,7 +1,7 @@
 import { runEach } from '../base/ledger/background/run-each';
 import type { TaskHandler } from '../base/ledger/task';
 import type { ApprovalId } from '../base/shared/brand';
-import { inParallel } from '../base/shared/parallel';
+import { inSequence } from '../base/shared/parallel';
 import type { ProductListener } from '../features/module';
 import type { RecordNotifier } from '../messaging/delivery/services';
 import type { KnownSubjectEvent } from '../site/subjects/core/model';
@@ -85,7 +85,7 @@ async function refreshFromSubject(
   const stored = await queries.loadMany(ids);
   const state = stored[0] && (await subjects.read(stored[0].state.subject));
   if (state === undefined) await upkeep.noteUnreadable(stored);
-  else await inParallel(1, stored, (approval) => upkeep.refresh(approval, state));
+  else await inSequence(stored, (approval) => upkeep.refresh(approval, state));
 }
 
 /**

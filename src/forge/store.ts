@@ -23,7 +23,6 @@ import type { InTime } from './timeout';
 
 /** https://developer.atlassian.com/platform/forge/runtime-reference/storage-api-batch/ */
 const BATCH_SIZE = 25;
-const MAX_CONCURRENT = 4;
 const SECONDS = 'SECONDS';
 /** The store has per-second and per-minute rate limits, and does not say when to retry. */
 const RETRY_AFTER_MS = 5_000;
@@ -87,7 +86,7 @@ function toBatches<T extends StoreRef>(items: readonly T[]): readonly (readonly 
 }
 
 async function getMany(guarded: Guard, refs: readonly StoreRef[]): Promise<ReadonlyMap<string, unknown>> {
-  const pages = await inParallel(MAX_CONCURRENT, toBatches(refs), (chunk) =>
+  const pages = await inParallel(toBatches(refs), (chunk) =>
     guarded(() =>
       kvs.batchGet(chunk.map(({ key, entity }) => (entity === undefined ? { key } : { key, entityName: entity }))),
     ),
@@ -103,7 +102,7 @@ async function setMany(
   ttlSeconds: number,
 ): Promise<void> {
   const options = { ttl: { value: ttlSeconds, unit: SECONDS } } as const;
-  await inParallel(MAX_CONCURRENT, toBatches(entries), async (chunk) => {
+  await inParallel(toBatches(entries), async (chunk) => {
     const { failedKeys } = await guarded(() => kvs.batchSet(chunk.map(({ key, value }) => ({ key, value, options }))));
     const [failed] = failedKeys;
     if (failed !== undefined) throw new UnavailableError('store', `batch set: ${failed.error.code}`);
@@ -111,7 +110,7 @@ async function setMany(
 }
 
 async function deletePlain(guarded: Guard, keys: readonly string[]): Promise<void> {
-  await inParallel(MAX_CONCURRENT, keys, (key) => guarded(() => kvs.delete(key)));
+  await inParallel(keys, (key) => guarded(() => kvs.delete(key)));
 }
 
 async function commit(guarded: Guard, writes: readonly EntityWrite[]): Promise<'committed' | 'conflict'> {

@@ -1,5 +1,5 @@
 import type { DefinitionId } from '../../base/shared/brand';
-import { inParallel } from '../../base/shared/parallel';
+import { inSequence } from '../../base/shared/parallel';
 import { isDirect } from '../core/direct';
 import type { Approval } from '../core/model';
 import { AS_RECORDED, decidingApprovalsPerSeries } from '../core/verdict/verdict';
@@ -17,7 +17,7 @@ export async function findArchivedDefinitions(
   if (verdicts.length < 2) return [];
   const decided = verdicts.filter(({ approval, state }) => !isDirect(approval.definition) && state !== 'pending');
   const ids = decided.map(({ approval }) => approval.definition.id);
-  const archived = await inParallel(1, ids, async (id) => {
+  const archived = await inSequence(ids, async (id) => {
     const stored = await definitions.find(id);
     return stored?.state === 'active' ? [] : [id];
   });

@@ -2,7 +2,7 @@ import type * as z from 'zod/mini';
 import { runChainStep } from '../../base/ledger/background/chain';
 import { queryPages } from '../../base/ledger/paging';
 import type { Ports, Store } from '../../base/ports';
-import { inParallel } from '../../base/shared/parallel';
+import { inSequence } from '../../base/shared/parallel';
 import { isInSpace } from '../../site/subjects/core/spaces';
 import type { Approval } from '../core/model';
 import type { Baselines } from '../process/baselines';
@@ -33,7 +33,7 @@ export function cancelInDeletedProject(deps: Deps, progress: Progress): Promise<
     const stored = await queries.loadMany(found.map(({ id }) => id));
     const affected = stored.map(({ state }) => state).filter((approval) => isInProject(approval, progress));
     // Delete the stored copies of the content first, because a retry doesn't find an approval that is already canceled.
-    await inParallel(1, affected, ({ subject }) => baselines.forget(subject));
+    await inSequence(affected, ({ subject }) => baselines.forget(subject));
     await changes.cancelAll(
       affected.map(({ id }) => id),
       `jira:deleted:project:${project}`,

@@ -7,7 +7,7 @@ import type { Ports, StoreRef } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { MINUTE_MS } from '../../base/shared/durations';
 import { describeError, OutOfTimeError, PausedError } from '../../base/shared/errors';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallel, inSequence } from '../../base/shared/parallel';
 import { readOrThrow } from '../../base/shared/parse';
 import type { KnownSubjectEvent, SubjectKey } from '../../site/subjects/core/model';
 import { subjectTask } from '../../site/subjects/events/product-event';
@@ -32,7 +32,6 @@ const SLOT_MS = 10_000;
 const READS_PER_RUN = 20;
 const EVENTS_PER_RUN = 100;
 const PAUSE_SECONDS = 20;
-const MAX_CONCURRENT = 4;
 const TTL_SECONDS = 3_600;
 /** Long enough for the per-minute rate limits to reset. */
 const POSTPONED_SECONDS = 60;
@@ -146,7 +145,7 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
 
   async function adoptEarlierRows(): Promise<boolean> {
     const { rows } = await store.query(EARLIER_ROWS);
-    await inParallel(1, rows, async ({ key, value }) => {
+    await inSequence(rows, async ({ key, value }) => {
       await add(readOrThrow(earlierRow, value, 'stored event').data.event);
       await store.deleteEntity('subject', key);
     });
@@ -177,7 +176,7 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
     },
 
     async addAll(events: readonly KnownSubjectEvent[]): Promise<void> {
-      await inParallel(MAX_CONCURRENT, events, (event) => add(event));
+      await inParallel(events, (event) => add(event));
       if (events.length > 0) await queueRun(INDEX_LAG_SECONDS);
     },
 
@@ -197,7 +196,7 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
       if (turns.length === 0 && !hasAdopted) return;
       const used = { events: 0, reads: 0 };
       let lastLane = after;
-      await inParallel(MAX_CONCURRENT, turns, async ({ lane, subject }) => {
+      await inParallel(turns, async ({ lane, subject }) => {
         if (used.reads >= READS_PER_RUN || used.events >= EVENTS_PER_RUN || isTimeUp(clock)) return;
         lastLane = lane;
         const { events, reads } = await takeTurn(subject);

@@ -9,8 +9,6 @@ import { entryRef, parseEntry, type SubjectEntry } from '../store/subject-index'
 type Deps = { store: Pick<Store, 'getMany'>; queries: Pick<ApprovalQueries, 'loadMany'> };
 type KnownSubject = { readonly entry: SubjectEntry; readonly approvals: readonly Approval[] };
 
-const MAX_CONCURRENT = 4;
-
 /**
  * Loads what Baton has stored about the subjects that a search has found, by their IDs. A subject is left out if its
  * entry or one of its approvals is in a newer format, so that it doesn't stop the search for the others.
@@ -21,7 +19,7 @@ export async function loadFoundSubjects(
 ): Promise<ReadonlyMap<string, KnownSubject>> {
   const all = await unlessNewer(loadTogether(deps, subjects));
   if (all !== undefined) return new Map(all);
-  const singly = await inParallel(MAX_CONCURRENT, subjects, (subject) => unlessNewer(loadTogether(deps, [subject])));
+  const singly = await inParallel(subjects, (subject) => unlessNewer(loadTogether(deps, [subject])));
   return new Map(singly.flatMap((each) => each ?? []));
 }
 

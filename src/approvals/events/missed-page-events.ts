@@ -57,7 +57,6 @@ const NEW_PAGE_MS = DAY_MS;
 /** Slightly under a day, so that every 24th hourly job begins a round even if it comes a little early. */
 const ROUND_MS = DAY_MS - HOUR_MS / 2;
 const LIMIT = 50;
-const MAX_CONCURRENT = 4;
 
 const inState = (states: readonly string[]): Jql =>
   join(
@@ -148,7 +147,7 @@ export function createMissedPageSearch(deps: Deps) {
   async function readLive(filter: Jql, _: unknown, window: SearchWindow): Promise<SearchPage | undefined> {
     const found = await fetchPages(filter, window);
     if (found === undefined) return undefined;
-    const events = await inParallel(MAX_CONCURRENT, found.pages, async (page) =>
+    const events = await inParallel(found.pages, async (page) =>
       hasUnseenChange(page, clock.now()) || (await mayHaveNewFiles(page)) ? [editEventOf(page)] : [],
     );
     await backlog.addAll(events.flat());
@@ -168,9 +167,7 @@ export function createMissedPageSearch(deps: Deps) {
    */
   async function correctCopies(pages: readonly KnownPage[]): Promise<boolean> {
     const suspects = pages.filter(({ approvals }) => !LIVE_STATES.includes(toSearchProperty(approvals).state));
-    const corrected = await inParallel(MAX_CONCURRENT, suspects, ({ id }) =>
-      copies.correctIfCopy({ kind: 'page', id }),
-    );
+    const corrected = await inParallel(suspects, ({ id }) => copies.correctIfCopy({ kind: 'page', id }));
     return corrected.includes(true);
   }
 

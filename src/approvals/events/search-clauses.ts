@@ -2,7 +2,7 @@ import type * as z from 'zod/mini';
 import { type OptionalCall, observeRefusal } from '../../base/ledger/observations';
 import type { Ports } from '../../base/ports';
 import { describeError, PermanentError } from '../../base/shared/errors';
-import { inChunks, inParallel } from '../../base/shared/parallel';
+import { inChunks, inSequence } from '../../base/shared/parallel';
 import type { Quota } from '../../clients/atlassian/quota';
 import {
   type SearchPage,
@@ -57,7 +57,7 @@ export function createClauseSearch(deps: SearchDeps, { kind, perQuery, pagePoint
     if (!INVALID_QUERY.includes(error.code)) return giveUp(clauses, error);
     const retries = retriesOf(clauses);
     if (retries.length === 0) return giveUp(clauses, error, clauses[0]?.definition);
-    await inParallel(1, retries, (batch) => searchOrSplit(batch, readAt));
+    await inSequence(retries, (batch) => searchOrSplit(batch, readAt));
   }
 
   /** Notes the refusal for the site check. `suspect` is the definition whose condition made the query invalid. */
@@ -86,7 +86,7 @@ export function createClauseSearch(deps: SearchDeps, { kind, perQuery, pagePoint
   /** With a task, continues only the clauses that it names. */
   return async function search(clauses: readonly Clause[], task?: SearchTask): Promise<void> {
     const wanted = clauses.filter(({ key }) => task?.keys.includes(key) ?? true);
-    await inParallel(1, inChunks(perQuery, wanted), (batch) => searchOrSplit(batch, task?.readAt));
+    await inSequence(inChunks(perQuery, wanted), (batch) => searchOrSplit(batch, task?.readAt));
   };
 }
 

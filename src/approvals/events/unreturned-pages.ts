@@ -4,7 +4,7 @@ import type { Instant } from '../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
 import { describeError, PermanentError, UnreadableError } from '../../base/shared/errors';
 import { withoutNewer } from '../../base/shared/newer-rows';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallel, inSequence } from '../../base/shared/parallel';
 import type { Quota } from '../../clients/atlassian/quota';
 import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';
 import { subjectRef } from '../../site/subjects/core/model';
@@ -34,7 +34,6 @@ type ListedPage = { readonly key: string; readonly id: string; readonly entry: S
 
 const PAGES_PER_HOUR = 100;
 const READS_PER_HOUR = 50;
-const MAX_CONCURRENT = 4;
 /** Keeps a repeated job from reading more. It is under an hour, because the next job may come a little early. */
 const REST_MS = 50 * MINUTE_MS;
 /** No search returns an archived page. It is still read now and then, because it can be restored while it is hidden. */
@@ -125,7 +124,7 @@ export function createUnreturnedPages({ store, clock, log, quota, queries, subje
     const quotaError = await quota.admitBulk();
     if (quotaError !== undefined) throw quotaError;
     const isBulk = pages.length > MAX_SINGLE_MESSAGES;
-    await inParallel(MAX_CONCURRENT, pages, (page) =>
+    await inParallel(pages, (page) =>
       readPage(page, isBulk).catch((error: unknown) => {
         // A retry wouldn't help, and one page must not hold up the others.
         if (!(error instanceof PermanentError || error instanceof UnreadableError)) throw error;
@@ -138,7 +137,7 @@ export function createUnreturnedPages({ store, clock, log, quota, queries, subje
     const concerned = (await queries.loadMany(entry.approvals)).filter(({ state }) => isConcernedBy(state, {}));
     const page = await subjects.read({ kind: 'page', id });
     if (page === undefined) await upkeep.noteUnreadable(concerned, isBulk);
-    else await inParallel(1, concerned, (stored) => upkeep.refresh(stored, page));
+    else await inSequence(concerned, (stored) => upkeep.refresh(stored, page));
     await saveNotes([id], clock.now() + (page?.archive === 'page' ? ARCHIVED_MS : 0));
   }
 

@@ -24,7 +24,6 @@ type Stage = 'events' | 'starts';
 /** `lane` identifies the person who caused the work. */
 type Turn = { readonly lane: string; readonly subject: SubjectKey };
 
-const MAX_CONCURRENT = 4;
 const REVIEWED_ROWS = 500;
 const REVIVED_PER_REVIEW = 100;
 const ALL = { entity: 'subject', index: 'by-key', prefix: WAITING_PREFIX } as const;
@@ -109,7 +108,7 @@ export function createWaitingRows({ store, clock }: Pick<Ports, 'store' | 'clock
     const awake = found.filter(({ data }) => (data.restsUntil ?? 0) <= clock.now());
     const withoutTurn = awake.filter(({ turn, data }) => !isSet(turn) || data.restsUntil !== undefined);
     const subjects = new Map(withoutTurn.map(({ data }) => [subjectRef(data.subject), data.subject]));
-    const revived = await inParallel(MAX_CONCURRENT, [...subjects.values()].slice(0, REVIVED_PER_REVIEW), (subject) =>
+    const revived = await inParallel([...subjects.values()].slice(0, REVIVED_PER_REVIEW), (subject) =>
       change(subject, (waiting) => ({ ...waiting, restsUntil: undefined })),
     );
     const waitsFor = (stage: Stage) => awake.some(({ data }) => data[stage].length > 0);

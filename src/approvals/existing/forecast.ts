@@ -2,7 +2,7 @@ import { isTimeUp } from '../../base/ledger/time-left';
 import { type AccountId, toApprovalId } from '../../base/shared/brand';
 import { unlessRefused } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, inSequence, MANY_AT_ONCE } from '../../base/shared/parallel';
 import type { FoundPage } from '../../clients/atlassian/confluence/search';
 import { fingerprintOf } from '../../site/subjects/content/fingerprint';
 import type { SubjectState } from '../../site/subjects/core/model';
@@ -23,8 +23,6 @@ import type { ExistingForecast } from './contract';
  */
 
 type Forecast = Omit<ExistingForecast, 'ids'>;
-
-const MAX_CONCURRENT = 8;
 
 /** Starts each page's approval without storing it, and looks up its approvers as a real start does. */
 export async function forecastStarts(
@@ -58,7 +56,7 @@ export async function forecastStarts(
     const approval = begun.value.next;
     if ((await testRule(loadApprovals, approval, state.facts)) === 'applies') return { approvers: [], isByRule: true };
     const applyingSteps = approval.steps.filter(({ status }) => status !== 'left-out');
-    const forecasts = await inParallel(1, applyingSteps, (step) => forecastStep(approval, step, state));
+    const forecasts = await inSequence(applyingSteps, (step) => forecastStep(approval, step, state));
     // The preview names only the people who are asked at once, but reports a problem in any step.
     const openingForecasts = forecasts.filter((_, index) => applyingSteps[index]?.status !== 'waiting');
     return {
@@ -67,7 +65,11 @@ export async function forecastStarts(
     };
   }
 
-  const byPage = await inParallel(MAX_CONCURRENT, pages, async (page) => [page.id, await forecastPage(page)] as const);
+  const byPage = await inParallelUpTo(
+    MANY_AT_ONCE,
+    pages,
+    async (page) => [page.id, await forecastPage(page)] as const,
+  );
   return mergeEqualForecasts(byPage);
 }
 

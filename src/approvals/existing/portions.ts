@@ -24,7 +24,6 @@ import { type ExistingRun, isUnderWay, lastTurn, runDocumentOf, runIn } from './
 
 /** A portion takes several tasks, so that each stays well within its time limit. */
 const PAGES_PER_TASK = 10;
-const MAX_CONCURRENT = 4;
 /** The REST points of one start: in all, and those that later tasks spend on its message and properties. */
 const POINTS_PER_START = { all: 30, later: 20 };
 const WEEKDAYS = [1, 2, 3, 4, 5];
@@ -53,7 +52,7 @@ async function startNextPages(services: ApprovalServices, spaceId: string, run: 
 
   const ids = restOfPortion.slice(0, PAGES_PER_TASK);
   const portion = { spaceId, run, definition, isBulk: doneInPortion + restOfPortion.length > MAX_SINGLE_MESSAGES };
-  const outcomes = await inParallel(MAX_CONCURRENT, ids, async (id) => {
+  const outcomes = await inParallel(ids, async (id) => {
     const outcome = await startOrSkip(services, portion, id);
     return outcome === 'started' ? [] : [{ id, reason: outcome }];
   });

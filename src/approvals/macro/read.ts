@@ -1,6 +1,6 @@
 import type { AccountId } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
-import { inParallel } from '../../base/shared/parallel';
+import { inSequence } from '../../base/shared/parallel';
 import type { ConfluencePage, PageReader } from '../../clients/atlassian/confluence/pages';
 import { type ReaderZoneDeps, resolveReaderZone } from '../../messaging/delivery/reader-zone';
 import type { SubjectKey, SubjectState } from '../../site/subjects/core/model';
@@ -107,7 +107,7 @@ export function createReadSignOffs(deps: SignOffDeps) {
     try {
       const state = await subjects.read(page);
       if (state === undefined) await upkeep.noteUnreadable(behind);
-      else await inParallel(1, behind, (record) => upkeep.refresh(record, state));
+      else await inSequence(behind, (record) => upkeep.refresh(record, state));
     } catch (error) {
       log.warn('upkeep-failed', { record: behind[0]?.id, ...describeError(error) });
     }

@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { type Answer, answered, refused, refusedFor } from '../../base/shared/answer';
 import { isExternal } from '../../base/shared/brand';
 import { isSameName } from '../../base/shared/names';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo } from '../../base/shared/parallel';
 import type { Result } from '../../base/shared/result';
 import { call, requestId } from '../../features/call';
 import { resolveDayZone } from '../../messaging/delivery/reader-zone';
@@ -74,7 +74,7 @@ export function createDelegationCalls(deps: PanelDeps) {
         // An email address that belongs to an account is replaced with that account. Other addresses are refused.
         const to =
           draft.to &&
-          (await inParallel(MAX_DELEGATES, draft.to, async (each) => (await people.resolvePerson(each)).id));
+          (await inParallelUpTo(MAX_DELEGATES, draft.to, async (each) => (await people.resolvePerson(each)).id));
         const { accountId } = viewer;
         const timeZone = hasDays(draft) ? await resolveDayZone(deps, accountId, draft.timeZone) : undefined;
         return listAfterChange(viewer, await delegations.save(accountId, { ...draft, to, timeZone }, accountId));

@@ -2,7 +2,7 @@ import { isTimeUp } from '../../base/ledger/time-left';
 import { type Answer, answered } from '../../base/shared/answer';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { TransientError } from '../../base/shared/errors';
-import { inChunks, inParallel } from '../../base/shared/parallel';
+import { inChunks, inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import { call } from '../../features/call';
 import type { InboxSnapshot } from '../../features/first-views/engine';
 import { type Subject, subjectRef } from '../../site/subjects/core/model';
@@ -39,7 +39,6 @@ import { mayApplyFix, tiedOptions } from '../views/may-view';
 import type { PanelContext } from './present';
 import { toRowSubject } from './viewer';
 
-const MAX_CONCURRENT = 8;
 /** In Confluence, each work item takes a call. This many take about three seconds. */
 const CHECKS_PER_PORTION = 48;
 
@@ -100,11 +99,11 @@ export function createInboxCalls({
           checkAccessAsViewer(viewer, subjects),
         );
         // A subject that wasn't returned may be hidden, or its access unknown. `waitingView` then hides its details.
-        const views = await inParallel(MAX_CONCURRENT, [...waiting.entries()], async ([index, task]) =>
+        const views = await inParallelUpTo(MANY_AT_ONCE, [...waiting.entries()], async ([index, task]) =>
           waitingView(task, isVisible[index] ? 'yes' : await checkAccessToUnread(viewer, task.approval.subject)),
         );
         return answered(
-          await inParallel(MAX_CONCURRENT, views, async (task) => toEntry(task, viewer, await canFix(task, viewer))),
+          await inParallelUpTo(MANY_AT_ONCE, views, async (task) => toEntry(task, viewer, await canFix(task, viewer))),
         );
       },
     }),

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { type Answer, answered } from '../../base/shared/answer';
 import { type AccountId, toApprovalId } from '../../base/shared/brand';
-import { inChunks, inParallel } from '../../base/shared/parallel';
+import { inChunks, inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import { call } from '../../features/call';
 import type { NotificationStore } from '../../messaging/delivery/store';
 import type { MissingSubjectAccessCheck } from '../../site/subjects/access/jira-from-confluence';
@@ -32,7 +32,6 @@ type Deps = {
   accessToUnread: MissingSubjectAccessCheck;
 };
 
-const MAX_CONCURRENT = 8;
 const PAGE_SIZE = 25;
 /** Caps the number of queries, because most of a person's notifications may be irrelevant to the list. */
 const MAX_QUERIES = 8;
@@ -44,7 +43,7 @@ export function createOwnListCalls({ queries, notifications, names, accessToUnre
   /** Checks access again, because the viewer may no longer be able to open the subject. */
   async function buildRows(approvals: readonly Approval[], viewer: Viewer): Promise<readonly ListedApproval[]> {
     const visible = await names.fetchVisible(approvals.map(({ subject }) => subject));
-    const listed = await inParallel(MAX_CONCURRENT, approvals, async (approval) => {
+    const listed = await inParallelUpTo(MANY_AT_ONCE, approvals, async (approval) => {
       const access = visible.has(subjectRef(approval.subject)) ? 'yes' : await accessToUnread(viewer, approval.subject);
       // Without access, a row only loses its details. A requester who may have only the portal gets no row at all.
       const isWithheld = access !== 'yes' && isPortalRequest(approval) && approval.requester === viewer.accountId;

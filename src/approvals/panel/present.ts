@@ -22,8 +22,6 @@ import type { PanelDeps } from './deps';
 import { loadFailedActions } from './failed-actions';
 import { createViewerAccess, kindOf } from './viewer';
 
-const MAX_CONCURRENT = 4;
-
 /** Builds approval views for the viewer, including notifications, comments and available actions. */
 function createPresentation({
   clock,
@@ -47,7 +45,7 @@ function createPresentation({
     { checksRights }: { checksRights: boolean },
   ): Promise<readonly ApprovalView[]> {
     const at = clock.now();
-    return inParallel(MAX_CONCURRENT, stored, async (record) => {
+    return inParallel(stored, async (record) => {
       const [{ approval, may, role, isUnchecked }, noticeOf, comments, failedActions] = await Promise.all([
         loadActions(record.state, viewer, { checksRights, at }),
         notifications.loadRequests(

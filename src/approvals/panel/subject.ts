@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, type Fault, type RefusedAnswer, refused } from '../../base/shared/answer';
-import { alongside, inParallel } from '../../base/shared/parallel';
+import { alongside, inSequence } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import { call, requestId } from '../../features/call';
 import type { ShownSubject, SubjectState } from '../../site/subjects/core/model';
@@ -42,7 +42,7 @@ export function createSubjectCalls(deps: PanelContext) {
   ): Promise<readonly StoredApproval[]> {
     const loaded = await deps.loadApprovals(subject);
     const checked = await deps.checkVersions(loaded, { version, versionAt });
-    return inParallel(1, checked, async (record) => {
+    return inSequence(checked, async (record) => {
       const visited = await deps.upkeep.visit(record, accountId, version);
       const isUnchecked = visited === record && requestAgainOffer(record.state, accountId) !== undefined;
       return isUnchecked ? (await deps.upkeep.recheckStart(record)).stored : visited;
@@ -111,7 +111,7 @@ export function createSubjectCalls(deps: PanelContext) {
       async run(_input, { accountId, place }): Promise<Answer<null>> {
         const stored = 'id' in place ? await deps.loadApprovals(place) : [];
         const readable = stored.filter(({ state }) => state.unreadable === undefined);
-        await inParallel(1, readable, (record) => deps.upkeep.visit(record, accountId));
+        await inSequence(readable, (record) => deps.upkeep.visit(record, accountId));
         return answered(null);
       },
     }),

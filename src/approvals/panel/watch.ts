@@ -2,7 +2,7 @@ import type { Reads } from '../../base/ledger/shared-reads';
 import type { Store } from '../../base/ports';
 import { answered } from '../../base/shared/answer';
 import type { AccountId, DefinitionId } from '../../base/shared/brand';
-import { inParallel } from '../../base/shared/parallel';
+import { inSequence } from '../../base/shared/parallel';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import type { FirstViews, PanelOptions, ViewSnapshot } from '../../features/first-views/engine';
 import { type LocatedSubject, loadOpenedFacts, type OpenedSubject } from '../../site/subjects/reading/opened-subject';
@@ -110,7 +110,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
     viewer: AccountId,
   ): Promise<readonly StoredApproval[]> {
     const checked = await deps.checkVersions(loaded, { version: pageVersion, versionAt });
-    return inParallel(1, checked, async (record) => {
+    return inSequence(checked, async (record) => {
       const isBehind = needsReadAtVisit(record.state, pageVersion);
       if (!isBehind && requestAgainOffer(record.state, viewer) === undefined) return checkUndo(record, viewer);
       // Processing must not decide on the reads that the view has cached.
@@ -134,7 +134,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
     const { toWorkItemState } = await import('../../site/subjects/reading/work-item');
     const state = toWorkItemState(workItem, '');
     const compare = (record: StoredApproval) => compareWithSubject(deps, record, state, deps.clock.now());
-    const stale = staleAmong(await inParallel(1, stored, compare));
+    const stale = staleAmong(await inSequence(stored, compare));
     await deps.approvals.queueRead(stale);
     return stale.length > 0;
   }

@@ -14,8 +14,6 @@ import { rolesInDefinition } from '../core/steps/person-references';
 import { mayBeInTwoSteps, substituteInDefinition, wouldHoldTwoSeats, wouldMissQuorum } from '../core/steps/substitute';
 import type { ApprovalServices } from '../services';
 
-const MAX_CONCURRENT = 4;
-
 /** Two spaces can each have a definition with the same name. */
 const nameOf = ({ name, space }: Definition): PlaceName => ({ name: space ? `${name} (${space.name})` : name });
 
@@ -94,7 +92,7 @@ export function createDefinitionReplacer({ definitions, personReferences, lists,
     }),
 
     async findNames(ids) {
-      const found = await inParallel(MAX_CONCURRENT, ids, loadActive);
+      const found = await inParallel(ids, loadActive);
       return new Map(found.flatMap((definition) => (definition ? [[definition.id, nameOf(definition)] as const] : [])));
     },
 

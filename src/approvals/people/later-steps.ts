@@ -2,7 +2,7 @@ import type { AccountId } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
 import { unlessRefused } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
-import { inParallel } from '../../base/shared/parallel';
+import { inSequence } from '../../base/shared/parallel';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { Approval, Step } from '../core/model';
 import { isReplacedIn } from '../core/steps/succession';
@@ -41,7 +41,7 @@ export function createLaterSteps({ approverLookup, lists, subjects }: Deps) {
     /** Which of these steps name the person. */
     async findStepsNaming(approval: Approval, steps: readonly Step[], person: AccountId): Promise<Finding> {
       const candidates = steps.filter((step) => !isReplacedIn(step, person));
-      const answers = await inParallel(1, candidates, (step) => isNamedInStep(approval, step, person));
+      const answers = await inSequence(candidates, (step) => isNamedInStep(approval, step, person));
       return {
         surely: candidates.filter((_, index) => answers[index] === true),
         maybe: candidates.filter((_, index) => answers[index] !== false),

@@ -1,13 +1,12 @@
 import { isExternal, type PersonId } from '../../base/shared/brand';
 import { lazilyFor } from '../../base/shared/lazily';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { Staffing } from '../core/command';
 import { peopleToSpare } from '../core/cover/spared-people';
 import type { Approval, Step } from '../core/model';
 import { areEnough } from '../core/steps/quorum';
 
-const CHECKS_AT_ONCE = 10;
 /** A lookup has to end in time. People beyond this number count as having access. */
 const MAX_CHECKED = 20;
 
@@ -29,7 +28,7 @@ export async function findAwaitedWithoutAccess(
   const undecided = people.filter(({ id }) => !step.approvers.some((seat) => seat.id === id && seat.decision));
 
   const delegates = undecided.filter(({ id }) => isAway(id)).flatMap((seat) => seat.delegates.map(({ id }) => id));
-  await inParallel(CHECKS_AT_ONCE, delegates.filter((id) => !isAway(id)).slice(0, MAX_CHECKED), checkAccess);
+  await inParallelUpTo(MANY_AT_ONCE, delegates.filter((id) => !isAway(id)).slice(0, MAX_CHECKED), checkAccess);
 
   const able: PersonId[] = [];
   for (const colleague of colleaguesOfSpared(approval, step, undecided).slice(0, MAX_CHECKED)) {

@@ -1,5 +1,5 @@
 import type { Store } from '../../base/ports';
-import { inParallel } from '../../base/shared/parallel';
+import { inSequence } from '../../base/shared/parallel';
 import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
 import { withAllFiles, withApprovedFiles } from '../../site/subjects/core/attachments';
 import { checksumOfLine } from '../../site/subjects/core/comparison/changed-lines';
@@ -61,7 +61,7 @@ export function createBaselines(deps: Deps) {
     const otherApprovals = onPage.map((record) => record.state).filter(({ id }) => id !== approval.id);
     const approved = earlierApprovals(approval, otherApprovals);
     const requests = approved.length > 0 ? approved : [lastRejectedContent(approval, otherApprovals) ?? []].flat();
-    const found = await inParallel(1, requests, async ({ approval: earlier, digest, ...decided }) => {
+    const found = await inSequence(requests, async ({ approval: earlier, digest, ...decided }) => {
       const source = await findSource(earlier, digest, state);
       return source ? [(await compare(approval, { ...source, ...decided }, read)).baseline] : [];
     });
@@ -81,7 +81,7 @@ export function createBaselines(deps: Deps) {
   /** `after` is the approval with the edit applied. One comparison at a time, because each takes much memory. */
   async function rebuildAfterEdit(before: Approval, after: Approval, read: ReadContent): Promise<readonly Baseline[]> {
     await storeWorkItemCopy(before, read);
-    const found = await inParallel(1, baselinesAfterEdit(before, after), async (sourceOrDigest) => {
+    const found = await inSequence(baselinesAfterEdit(before, after), async (sourceOrDigest) => {
       const source =
         typeof sourceOrDigest === 'string' ? await findSource(before, sourceOrDigest, read.state) : sourceOrDigest;
       return source ? [(await compare(before, source, read)).baseline] : [];
@@ -93,7 +93,7 @@ export function createBaselines(deps: Deps) {
   async function refresh(approval: Approval, read: ReadContent): Promise<readonly Baseline[] | undefined> {
     await storeWorkItemCopy(approval, read);
     if (approval.baselines === undefined) return undefined;
-    const baselines = await inParallel(1, approval.baselines, async (source) => {
+    const baselines = await inSequence(approval.baselines, async (source) => {
       const { baseline } = await compare(approval, source, read);
       // Requests look a baseline up by the content that the approval has recorded, which hasn't changed.
       return { ...baseline, to: currentContent(approval).digest };

@@ -28,7 +28,6 @@ import { stepConditionText } from '../notify/words/step-condition';
 import { stepRowText } from '../notify/words/step-row';
 import type { ApproverLookup } from './approver-lookup';
 
-const MAX_CONCURRENT = 4;
 const MAX_CHECKED = 25;
 
 /** Shows what a definition would do on a subject. Looks everything up, but stores and sends nothing. */
@@ -83,7 +82,7 @@ export function createDryRun({
     const groups = groupsOf(approval.steps);
     // Steps that run in parallel share a group. Groups are numbered from 1.
     const groupNumberOf = (index: number): number => groups.findIndex((group) => group.includes(index)) + 1;
-    const steps = await inParallel(MAX_CONCURRENT, [...approval.steps.keys()], (index) =>
+    const steps = await inParallel([...approval.steps.keys()], (index) =>
       simulateStep(approval, index, state, groupNumberOf(index), listAgeMs),
     );
     return { automatic, rule, steps: steps.flatMap((step) => step ?? []), newsNote };
@@ -136,7 +135,7 @@ export function createDryRun({
    */
   async function findPeopleWithoutAccess(people: Staffing['people'], subject: Subject): Promise<readonly AccountId[]> {
     const accounts = accountsAmong(people.map(({ id }) => id)).slice(0, MAX_CHECKED);
-    const found = await inParallel(MAX_CONCURRENT, accounts, async (id) =>
+    const found = await inParallel(accounts, async (id) =>
       (await access.fetchAccess(subject, id)) === 'no' ? [id] : [],
     );
     return found.flat();

@@ -4,7 +4,7 @@ import { causedBy } from '../../base/ledger/tracing';
 import type { Clock, Log } from '../../base/ports';
 import type { Instant, PersonId } from '../../base/shared/brand';
 import { describeError, PermanentError } from '../../base/shared/errors';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import { isSameJson } from '../../base/shared/same-json';
 import type { Quota } from '../../clients/atlassian/quota';
 import type { SubjectState } from '../../site/subjects/core/model';
@@ -70,7 +70,6 @@ type FactsWithClicks = { readonly fresh: FreshApprovalFacts; readonly clicks: re
 /** What to write. `read` is set if facts were read, and `unchecked` has the clicks refused because that failed. */
 type Plan = ProcessedApproval & { readonly read?: FactsWithClicks; readonly unchecked?: readonly ApprovalClick[] };
 
-const MAX_CONCURRENT = 10;
 /** High because no queue retries a call, and many clicks can arrive at once, each writing the record three times. */
 const CALL_ATTEMPTS = 15;
 
@@ -223,7 +222,7 @@ export function createProcess(deps: ProcessDeps) {
     const due = [...approval.steps.entries()].filter(([, step]) => isDue(step));
     if (due.some(([, step]) => needsSubject(step))) return undefined;
 
-    const found = await inParallel(MAX_CONCURRENT, due, ([index]) =>
+    const found = await inParallelUpTo(MANY_AT_ONCE, due, ([index]) =>
       approverLookup.lookUp(approval, index, emptyStateOf(approval)),
     );
     const lookups = found.filter((lookup) => lookup !== undefined);
@@ -275,7 +274,7 @@ export function createProcess(deps: ProcessDeps) {
         token: 'token' in input ? input.token?.id : undefined,
       });
     }
-    await inParallel(MAX_CONCURRENT, applied, (click) => answers.confirmApplied(click, run.approval));
+    await inParallelUpTo(MANY_AT_ONCE, applied, (click) => answers.confirmApplied(click, run.approval));
   }
 }
 

@@ -1,6 +1,6 @@
 import type { PersonId } from '../../base/shared/brand';
 import { plural } from '../../base/shared/format';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo } from '../../base/shared/parallel';
 import { withoutErased } from '../../site/people/core/erasure';
 import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
 import { ATTACHMENT } from '../../site/subjects/core/attachments';
@@ -153,7 +153,7 @@ async function findFirstShown(
 ): Promise<string | undefined> {
   const all = new Set([from ?? [], knownContents(approval).map(({ digest }) => digest)].flat());
   const earlier = [...all].filter((digest) => digest !== content.digest);
-  const shown = await inParallel(earlier.length || 1, earlier, (digest) => outside.wasShown(digest));
+  const shown = await inParallelUpTo(earlier.length || 1, earlier, (digest) => outside.wasShown(digest));
   return earlier[shown.indexOf(true)];
 }
 

@@ -1,6 +1,6 @@
 import type { TaskQueue } from '../../base/ports';
 import type { ApprovalId } from '../../base/shared/brand';
-import { inParallel } from '../../base/shared/parallel';
+import { inSequence } from '../../base/shared/parallel';
 import { ok } from '../../base/shared/result';
 import type { ApprovalEvent } from '../core/event';
 import type { Approval } from '../core/model';
@@ -38,9 +38,9 @@ export async function markSeries(deps: MarkDeps, before: readonly Approval[], st
     if (earlierApprovalsKey(previous.listing) !== earlierApprovalsKey(listing)) return [{ id, isBaseline: true }];
     return [];
   });
-  await inParallel(1, changes, (change) => redrawRequests(deps, change));
-  await inParallel(1, after.filter(hasTurnChange), ({ id }) => announceTurnChange(deps, id));
-  await inParallel(1, after.filter(hasOverrulingChange), ({ id }) => announceOverruling(deps, id));
+  await inSequence(changes, (change) => redrawRequests(deps, change));
+  await inSequence(after.filter(hasTurnChange), ({ id }) => announceTurnChange(deps, id));
+  await inSequence(after.filter(hasOverrulingChange), ({ id }) => announceOverruling(deps, id));
 }
 
 /** Whether the approval's messages have yet to follow its new marks. */

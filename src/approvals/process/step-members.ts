@@ -3,7 +3,7 @@ import { type PersonId, toListedPerson } from '../../base/shared/brand';
 import { HOUR_MS, MINUTE_MS } from '../../base/shared/durations';
 import { PermanentError, unlessRefused } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
-import { inParallel } from '../../base/shared/parallel';
+import { inSequence } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import { expandGroups } from '../../site/subjects/access/group-members';
@@ -151,7 +151,7 @@ export function createStepMembers({ jira, lists, namedPeople }: StepMemberDeps) 
     const steps = sources.filter(
       (step) => step.status === 'open' && MEMBER_LIST_TYPES.includes(step.asks.type) && !isKnownToStep(step, person),
     );
-    const named = await inParallel(1, steps, (step) =>
+    const named = await inSequence(steps, (step) =>
       fetchNamedPeople(approval, step, emptyStateOf(approval), {
         maxAgeMs: step.asks.type === 'space-permission' ? CACHED_ONLY : HOUR_MS,
       }),

@@ -14,7 +14,7 @@ import {
   PermanentError,
   TransientError,
 } from '../../base/shared/errors';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallel, inSequence } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { Quota } from '../../clients/atlassian/quota';
 import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';
@@ -80,7 +80,6 @@ export type RefusedCall = { readonly code: ApprovalRefusal; readonly approval: A
 
 type CheckedStart = { readonly stored: StoredApproval; readonly obstacle: StartObstacle | undefined };
 
-const MAX_CONCURRENT = 4;
 /**
  * One run can open a step whose approvers the next run must look up. Any work left after this many runs goes to the
  * sweep.
@@ -279,7 +278,7 @@ export function createApprovalUpkeep(deps: Deps) {
   /** Stores until when the record waits, if that is known, and makes each clicked message say that it is delayed. */
   async function postpone(stored: StoredApproval, pausedUntil: Instant | undefined): Promise<StoredApproval> {
     const paused = await delayClicks({ records: approvals.records, clock }, stored, pausedUntil);
-    await inParallel(MAX_CONCURRENT, paused?.delayed ?? [], (click) => answers.reportDelay(click));
+    await inParallel(paused?.delayed ?? [], (click) => answers.reportDelay(click));
     return paused?.stored ?? stored;
   }
 
@@ -321,7 +320,7 @@ export function createApprovalUpkeep(deps: Deps) {
   /** Called if Baton couldn't read the subject of these approvals. An open one finds out through its regular reads. */
   async function noteUnreadable(onSubject: readonly StoredApproval[], isBulk = false): Promise<void> {
     const unaware = onSubject.filter(({ state }) => assumesSubjectIsReadable(state));
-    await inParallel(1, unaware, async (stored) => {
+    await inSequence(unaware, async (stored) => {
       // An approval of an archived definition becomes dormant, so that the lost access is no one's turn.
       const isArchived = (await readDefinitionState(deps, stored.state)) === 'archived';
       const current = isArchived ? await approvals.note(stored, { type: 'make-dormant' }) : stored;
@@ -340,7 +339,7 @@ export function createApprovalUpkeep(deps: Deps) {
     ids: readonly ApprovalId[],
     isBulk = ids.length > MAX_SINGLE_MESSAGES,
   ): Promise<void> {
-    await inParallel(MAX_CONCURRENT, ids, async (id) => {
+    await inParallel(ids, async (id) => {
       const stored = await approvals.load(id);
       if (stored !== undefined) await processAndRelay(stored, { looksUp: () => true, isBulk });
     });
@@ -357,7 +356,7 @@ export function createApprovalUpkeep(deps: Deps) {
   async function checkUndo(stored: StoredApproval, viewer: AccountId): Promise<StoredApproval> {
     const { state: approval } = stored;
     try {
-      const hasLeft = await inParallel(1, undosTiedToMembership(approval, viewer, clock.now()), ({ step, approver }) =>
+      const hasLeft = await inSequence(undosTiedToMembership(approval, viewer, clock.now()), ({ step, approver }) =>
         approverLookup.isFormerMember(approval, step, emptyStateOf(approval), approver.id),
       );
       if (!hasLeft.includes(true)) return stored;

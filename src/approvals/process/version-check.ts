@@ -1,6 +1,6 @@
 import type { Ports } from '../../base/ports';
 import { describeError, unlessRefused } from '../../base/shared/errors';
-import { inParallel } from '../../base/shared/parallel';
+import { inSequence } from '../../base/shared/parallel';
 import { ok } from '../../base/shared/result';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import type { SubjectKey } from '../../site/subjects/core/model';
@@ -51,7 +51,7 @@ export async function checkVersions(
   if (!isDeleted) return { onPage, checked: latest };
   const deletion = await readDeletion(deps, mostRecent.subject.id, { known, latest });
   // The approval with the known version comes last, so that the next read detects an unfinished update again.
-  await inParallel(1, ordered, (stored) => recordDeletion(deps, stored, deletion));
+  await inSequence(ordered, (stored) => recordDeletion(deps, stored, deletion));
   return { onPage: await deps.loadApprovals(mostRecent.subject), checked: latest };
 }
 

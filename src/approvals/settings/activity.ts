@@ -5,7 +5,7 @@ import { type Answer, answered } from '../../base/shared/answer';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
 import { unlessRefused } from '../../base/shared/errors';
 import { withoutNewer } from '../../base/shared/newer-rows';
-import { inChunks, inParallel } from '../../base/shared/parallel';
+import { inChunks, inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import { namedPeople } from '../../base/shared/steps/named-people';
 import { call } from '../../features/call';
 import type { Profile, Profiles } from '../../site/people/profiles';
@@ -39,7 +39,6 @@ type Deps = WarningDeps &
 /** No index lists approvals by definition, so counting them means reading every open approval. */
 const MAX_COUNTED = 200;
 const PEOPLE_PER_LOOKUP = 50;
-const MAX_CONCURRENT = 8;
 
 const peopleNamedIn = (definition: Definition): readonly AccountId[] => [
   ...new Set(namedPeople(definition).map(({ accountId }) => toAccountId(accountId))),
@@ -50,7 +49,7 @@ async function fetchProfilesInTime(
   { clock, profiles }: WarningDeps,
   people: readonly AccountId[],
 ): Promise<ReadonlyMap<AccountId, Profile>> {
-  const found = await inParallel(MAX_CONCURRENT, inChunks(PEOPLE_PER_LOOKUP, [...new Set(people)]), async (some) =>
+  const found = await inParallelUpTo(MANY_AT_ONCE, inChunks(PEOPLE_PER_LOOKUP, [...new Set(people)]), async (some) =>
     isTimeUp(clock) ? undefined : unlessRefused(profiles.fetchByIds(some)),
   );
   return new Map(found.flatMap((byId) => [...(byId ?? [])]));

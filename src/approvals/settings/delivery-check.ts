@@ -21,8 +21,6 @@ export type DeliveryCheckDeps = {
 
 type UnsavedDraft = Omit<DefinitionDraft, 'id'>;
 
-const MAX_CONCURRENT = 4;
-
 /** Checks the delivery settings of a definition and its steps, and the channel that it tells. */
 export function createDeliveryCheck({ deliveryTargets }: DeliveryCheckDeps) {
   /** Changes nothing in Slack. Returns the draft with each channel's current name and its workspace. */
@@ -42,7 +40,6 @@ export function createDeliveryCheck({ deliveryTargets }: DeliveryCheckDeps) {
     );
     const distinctDeliveries = new Map(deliveries.map(({ delivery }) => [keyOf(delivery), delivery]));
     const results = await inParallel(
-      MAX_CONCURRENT,
       [...distinctDeliveries],
       async ([key, delivery]) => [key, await inspectDelivery(delivery)] as const,
     );

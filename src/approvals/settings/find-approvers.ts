@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { isSameName, nameWords } from '../../base/shared/names';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo } from '../../base/shared/parallel';
 import { MAX_NAME_CHARS, MAX_NAMES_AT_ONCE, readAddress } from '../../base/shared/steps/name-lookup';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import { call } from '../../features/call';
@@ -50,7 +50,7 @@ export function createFindApproverCalls(deps: SpaceAdminDeps & { jira: Directory
 
 export async function findApprovers(jira: Directory, names: readonly string[]): Promise<readonly NameMatches[]> {
   const owners = await findOwners(jira, names);
-  return inParallel(NAMES_AT_ONCE, names, async (name) => {
+  return inParallelUpTo(NAMES_AT_ONCE, names, async (name) => {
     const address = readAddress(name)?.address;
     const people = address === undefined ? findNamed(jira, name) : (owners.get(normalizeEmail(address)) ?? []);
     const [found, groups] = await Promise.all([people, jira.findGroups(name)]);

@@ -3,7 +3,7 @@ import type { Clock, Store } from '../../base/ports';
 import { type Answer, answered } from '../../base/shared/answer';
 import { accountsAmong, emailOf, isExternal, type PersonId, toApprovalId } from '../../base/shared/brand';
 import { list } from '../../base/shared/format';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import { call } from '../../features/call';
 import type { Notification } from '../../messaging/core/model';
 import { loadHiddenRequests } from '../../messaging/delivery/hiding/hidden-requests';
@@ -35,7 +35,6 @@ type AccessCheck = { readonly approval: Approval; readonly step: OpenStep; reado
 type Finding = AccessFinding | 'unchecked';
 type Problem = Pick<AttentionEntry, 'problem' | 'withoutAccess' | 'unconfirmed'>;
 
-const MAX_CONCURRENT = 10;
 const MAX_NAMED = 5;
 
 const REMEDIES: Record<UnknownAccessReason, string> = {
@@ -52,7 +51,7 @@ export function createWithoutAccessCalls({ clock, store, queries, access, outsid
   async function diagnoseAll(checks: readonly AccessCheck[]): Promise<(check: AccessCheck) => readonly Finding[]> {
     const diagnose = await access.openDiagnosis();
     const pairs = checks.flatMap((check) => check.people.map((id) => ({ check, id })));
-    const findings = await inParallel(MAX_CONCURRENT, pairs, async ({ check, id }): Promise<Finding> => {
+    const findings = await inParallelUpTo(MANY_AT_ONCE, pairs, async ({ check, id }): Promise<Finding> => {
       if (isTimeUp(clock)) return 'unchecked';
       return isExternal(id) ? diagnoseAddress(check.approval, id) : diagnose(check.approval.subject, id);
     });
@@ -74,7 +73,7 @@ export function createWithoutAccessCalls({ clock, store, queries, access, outsid
     const findings = [...new Set(answers)].filter((answer) => answer !== 'yes');
     if (findings.length === 0) return undefined;
     const peopleWith = (finding: (typeof findings)[number]) => people.filter((_, index) => answers[index] === finding);
-    const problems = await inParallel(MAX_CONCURRENT, findings, async (finding) => {
+    const problems = await inParallelUpTo(MANY_AT_ONCE, findings, async (finding) => {
       const who = await describePeople(peopleWith(finding));
       if (finding === 'unchecked')
         return `${who} got a request without its details. Baton ran out of time to check their access again.`;
@@ -111,7 +110,7 @@ export function createWithoutAccessCalls({ clock, store, queries, access, outsid
         const findingsOf = await diagnoseAll(checks);
         // One lookup has the names for all entries.
         await profiles.fetchByIds(accountsAmong(checks.flatMap((check) => peopleToName(check, findingsOf(check)))));
-        const entries = await inParallel(MAX_CONCURRENT, checks, async (check) => {
+        const entries = await inParallelUpTo(MANY_AT_ONCE, checks, async (check) => {
           const { approval, step } = check;
           const problem = await describeProblem(check, findingsOf(check));
           const heading = attentionHeadingOf(approval, visible.has(subjectRef(approval.subject)));

@@ -44,8 +44,6 @@ type Deps = {
   reachesExternals: () => Promise<boolean>;
 };
 
-const MAX_CONCURRENT = 4;
-
 /** Previews delivery for a dry run. It looks people up but sends nothing. */
 export function createDeliveryPreview({
   siteMode,
@@ -76,7 +74,7 @@ export function createDeliveryPreview({
       reachesExternals(),
       findEmailReaders(accounts),
     ]);
-    const externalMethods = await inParallel(MAX_CONCURRENT, people.filter(isExternal), async (id) => {
+    const externalMethods = await inParallel(people.filter(isExternal), async (id) => {
       const method = hasMailService
         ? 'email'
         : await findMethodWithoutMail(findExternal, emailOf(id), !externalApprovers.includes(id));

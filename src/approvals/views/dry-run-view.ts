@@ -1,7 +1,7 @@
 import { isTimeUp } from '../../base/ledger/time-left';
 import type { Clock } from '../../base/ports';
 import type { PersonId } from '../../base/shared/brand';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallel, inSequence } from '../../base/shared/parallel';
 import type { Delivery } from '../../messaging/core/delivery';
 import type { Subject } from '../../site/subjects/core/model';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
@@ -17,8 +17,6 @@ import type { DryRunView } from './editor-contract';
 import { asksText, quorumText, refusedText, toAwayView } from './words';
 
 /** A dry run shows whom a definition would ask about a subject, and how, without starting an approval. */
-
-const MAX_CONCURRENT = 4;
 
 /** These texts are short, because the page also lists who is excluded and why. */
 const PROBLEMS: Record<Exclude<DryRunProblem, NamingProblem>, string> = {
@@ -49,7 +47,7 @@ export async function buildDryRunView(run: DryRun, subject: Subject, deps: Deps)
   const plain = run.steps.map(({ step }) => step);
   const labeled = run.steps.map((each) => ({ ...each, step: { ...each.step, name: rowLabelOf(plain, each.step) } }));
   const portions = inPortions(labeled);
-  const steps = await inParallel(1, portions, (portion) => {
+  const steps = await inSequence(portions, (portion) => {
     const isLate = portion !== portions[0] && isTimeUp(deps.clock);
     return buildStepViews(isLate ? portion.map(asUnchecked) : portion, subject, deps);
   });
@@ -82,7 +80,7 @@ async function buildStepViews(
   { previewDelivery }: Deps,
 ): Promise<DryRunView['steps']> {
   const deliveries = new Map(steps.map(({ delivery }) => [deliveryKey(delivery), delivery]));
-  const previews = await inParallel(MAX_CONCURRENT, [...deliveries], async ([settingsKey, delivery]) => {
+  const previews = await inParallel([...deliveries], async ([settingsKey, delivery]) => {
     const sameDelivery = steps.filter((step) => deliveryKey(step.delivery) === settingsKey);
     const externalApprovers = peopleOf(sameDelivery.filter(({ step }) => step.asks.type === 'external'));
     return [settingsKey, await previewDelivery(peopleOf(sameDelivery), delivery, externalApprovers, subject)] as const;

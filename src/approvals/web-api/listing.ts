@@ -48,8 +48,6 @@ export type ApprovalLister = (input: FilterInput, token: ApiToken, caller: Scrip
 /** Baton can't read as a token's creator, so each check needs a separate call. */
 const MAX_CHECKED = 2 * PAGE_SIZE;
 
-const MAX_CONCURRENT = 4;
-
 const BAD_CURSOR = fail(400, 'invalid', 'cursor must come from the previous page, with the same filters', 'cursor');
 const BAD_SPACE = fail(
   400,
@@ -127,7 +125,7 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
     const entries = await deps.store.getMany(approvals.map(({ subject }) => entryRef(subject)));
     // Comments need the whole record, because a new one is still in its outbox.
     const records = loadComments === undefined ? [] : await queries.loadMany(approvals.map(({ id }) => id));
-    return inParallel(MAX_CONCURRENT, approvals, (listed) => unlessNewer(buildAnswer(listed)));
+    return inParallel(approvals, (listed) => unlessNewer(buildAnswer(listed)));
 
     async function buildAnswer(listed: Approval): Promise<ApprovalAnswer> {
       const stored = records.find(({ id }) => id === listed.id);

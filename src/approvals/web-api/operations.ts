@@ -2,7 +2,7 @@ import type { TokenUse } from '../../base/ledger/outbox';
 import { type AccountId, type ApprovalId, toDefinitionId } from '../../base/shared/brand';
 import { CONNECT_CONFLUENCE } from '../../base/shared/known-states';
 import { isSameName } from '../../base/shared/names';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallel, inParallelUpTo } from '../../base/shared/parallel';
 import { err, ok } from '../../base/shared/result';
 import { loadWallClock } from '../../base/time/wall-clock';
 import { type ApiFailure, type ApiOutcome, fail, invalid } from '../../features/web-api/outcome';
@@ -155,7 +155,7 @@ export function createOperations(deps: Deps) {
     const found: EnteredChoices[number][] = [];
     for (const { step, people } of choices) {
       const lookupRules = { field: `chosen.${step}`, described: 'active account', includes: isActive };
-      const accounts = await inParallel(SEARCHES_AT_ONCE, people, (person) => findPerson(person, lookupRules));
+      const accounts = await inParallelUpTo(SEARCHES_AT_ONCE, people, (person) => findPerson(person, lookupRules));
       const failed = accounts.find((account) => !account.ok);
       if (failed !== undefined) return failed;
       found.push({ step, people: accounts.flatMap((account) => (account.ok ? [account.value] : [])) });
@@ -216,7 +216,7 @@ export function createOperations(deps: Deps) {
     const stateAsApp = caller.token === undefined ? undefined : state;
     const onSubject = await refreshIfHolding(stored, isShown, stateAsApp);
     return ok(
-      await inParallel(MAX_CONCURRENT, onSubject.filter(isShown).reverse(), async (approval) => {
+      await inParallel(onSubject.filter(isShown).reverse(), async (approval) => {
         const record = stored.find(({ id }) => id === approval.id);
         return storedAnswerOf(approval, onSubject, record && (await caller.loadComments?.(record)));
       }),
@@ -343,7 +343,6 @@ const withApproversField = (failure: ApiFailure): ApiOutcome<never> =>
 
 /** A request can name 100 people by email address, and finding one can take six calls in a row. */
 const SEARCHES_AT_ONCE = 20;
-const MAX_CONCURRENT = 4;
 
 const toSubjectKey = (subject: SubjectInput): SubjectKey => ({
   kind: subject.kind,

@@ -3,7 +3,7 @@ import { keyPart } from '../../base/ledger/document';
 import { isTimeUp } from '../../base/ledger/time-left';
 import type { Ports } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo } from '../../base/shared/parallel';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 
 /** Whether Jira said yes, and when. */
@@ -87,7 +87,7 @@ export function createAssignabilityCheck({ store, clock, jira }: Deps): Assignab
     const missing = [...new Set(accounts)].filter((id) => !cached.has(id));
     const fetched: Answers = new Map();
     try {
-      await inParallel(MAX_CONCURRENT, missing, async (id) => {
+      await inParallelUpTo(MAX_CONCURRENT, missing, async (id) => {
         // The first calls are always made, so that every check makes progress.
         if (mayStop && fetched.size > 0 && isTimeUp(clock)) return;
         fetched.set(id, [await ask(id), clock.now()]);

@@ -6,7 +6,7 @@ import type { EntityWrite, Ports } from '../../base/ports';
 import { type AccountId, type Instant, toAccountId } from '../../base/shared/brand';
 import { isSameName } from '../../base/shared/names';
 import { withoutNewer } from '../../base/shared/newer-rows';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo } from '../../base/shared/parallel';
 import { type DeepReadonly, readOrThrow } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { Jira } from '../../clients/atlassian/jira/jira';
@@ -131,7 +131,7 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
   async function isResized(id: string): Promise<boolean> {
     const [stored, [lastList]] = await Promise.all([find(id), lastLists.get([lastListKey(id)])]);
     if (stored === undefined) return false;
-    const sizes = await inParallel(GROUPS_AT_ONCE, stored.pool.groups, (group) => jira.countGroupMembers(group.id));
+    const sizes = await inParallelUpTo(GROUPS_AT_ONCE, stored.pool.groups, (group) => jira.countGroupMembers(group.id));
     return sizes.reduce((sum, size) => sum + size, 0) !== (lastList?.size ?? groupMembersOf(stored.pool).size);
   }
 

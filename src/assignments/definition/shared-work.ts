@@ -21,16 +21,15 @@ export type SharedWorkDeps = PartnerDeps & { queries: Pick<AssignmentQueries, 'l
 /** The rule under which work waits, and the pool that it is shared with. */
 type WaitingTerms = { readonly rule: PoolRule; readonly otherPool?: string };
 
-const MAX_CONCURRENT = 4;
 const MAX_PER_PARTNER = 300;
 
 /** The work that waits in other pools, and that this pool's members can get too. Each pool's most urgent work is first. */
 export async function loadSharedWork(deps: SharedWorkDeps, pool: string): Promise<readonly StoredAssignment[]> {
   if (!(await isAnyWorkWaiting(deps))) return [];
   const partners = (await addPartnerPools(deps, [pool])).filter((id) => id !== pool);
-  const lists = await inParallel(MAX_CONCURRENT, partners, (id) => deps.queries.loadWaiting(id, MAX_PER_PARTNER));
+  const lists = await inParallel(partners, (id) => deps.queries.loadWaiting(id, MAX_PER_PARTNER));
   const loadTerms = openWaitingTerms(deps);
-  const shared = await inParallel(MAX_CONCURRENT, lists.flat(), async (stored) =>
+  const shared = await inParallel(lists.flat(), async (stored) =>
     (await loadTerms(stored.state))?.otherPool === pool ? [stored] : [],
   );
   return shared.flat();
@@ -62,7 +61,7 @@ export async function addPartnerPools(
   const spacesOfThesePools = allPools.filter(({ id }) => ids.includes(id)).flatMap(({ spaces }) => spaces);
   const spacesOfOtherPools = allPools.filter(({ id }) => !ids.includes(id)).flatMap(({ spaces }) => spaces);
   const sharedSpaces = [...new Set(spacesOfThesePools)].filter((space) => spacesOfOtherPools.includes(space));
-  const rules = await inParallel(MAX_CONCURRENT, sharedSpaces, async (id) => {
+  const rules = await inParallel(sharedSpaces, async (id) => {
     const space = await tables.loadSpace(id);
     return space?.isOn ? (await tables.loadVersion(id, space.tableVersion)).table.rules : [];
   });

@@ -1,7 +1,7 @@
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import { textKey } from '../../base/shared/names';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import { type Calendar, loadWorkingTime, type WorkingTime } from '../../base/time/calendar';
 import { NEVER } from '../../base/time/instant';
 import { type Absence, longAbsencesIn } from '../../site/people/core/absence';
@@ -60,8 +60,6 @@ type Facts = {
 /** A pool with what Baton has stored about its members' time. */
 export type StoredFacts = Pick<Facts, 'pool' | 'rota' | 'absences'>;
 
-const POOLS_AT_ONCE = 10;
-
 /** Builds teams from pools, schedules, absences and Jira's data about people. */
 export function createTeams(deps: Deps): Teams {
   const { pools, schedules, profiles, delegations } = deps;
@@ -81,7 +79,7 @@ export function createTeams(deps: Deps): Teams {
     },
 
     async loadForPreview(poolIds, spaceKey) {
-      const stored = await inParallel(POOLS_AT_ONCE, await pools.loadMany(poolIds), async (pool) => {
+      const stored = await inParallelUpTo(MANY_AT_ONCE, await pools.loadMany(poolIds), async (pool) => {
         const [rota, absences] = await Promise.all([
           schedules.loadRota(pool.id),
           delegations.loadAbsences([...pool.members.map(({ id }) => id), pool.lead], pool.id),

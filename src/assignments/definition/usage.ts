@@ -1,5 +1,5 @@
 import type { Clock } from '../../base/ports';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, inSequence, MANY_AT_ONCE } from '../../base/shared/parallel';
 import type { ApprovalFacts } from '../../features/approval-facts';
 import { checkNamesInTime } from '../../features/health/check-names';
 import type { UnmatchedNamesView } from '../../features/health/contract';
@@ -27,8 +27,6 @@ type Deps = {
   vocabulary: Pick<Vocabulary, 'findUnmatched' | 'findDeletedFields' | 'prefetchNames'>;
 };
 
-const MAX_CONCURRENT = 8;
-
 export const listChannels = async ({ pools }: Deps, { team }: Connection): Promise<readonly ChannelUse[]> =>
   (await pools.loadAll()).flatMap(({ channel, name }) =>
     channel?.workspace === team ? [{ id: channel.id, name: channel.name, usedBy: name, isByLead: true }] : [],
@@ -46,7 +44,7 @@ export async function listNameRefreshes({ tables, pools, vocabulary }: Deps): Pr
       vocabulary.findUnmatched(some, mapRuleIds, savedBy, { isDailyCheck: true });
     // One question for all rules costs least, and usually finds nothing.
     const hasUnmatched = (await findIn(rules)).length > 0;
-    return inParallel(1, rules, async (rule) => ({
+    return inSequence(rules, async (rule) => ({
       id: `${id}:${rule.name}`,
       label: `The routing rule “${rule.name}” in ${key}`,
       responsible: (rule.pool === undefined ? undefined : leads.get(rule.pool)) ?? savedBy,
@@ -72,7 +70,7 @@ export async function findUnmatchedNames({
 
   return checkNamesInTime(clock, routed, {
     headingOf: ({ id, key }) => ({ kind: 'routing', id, name: key }),
-    prefetch: async (some) => vocabulary.prefetchNames(await inParallel(MAX_CONCURRENT, some, loadRules), mapRuleIds),
+    prefetch: async (some) => vocabulary.prefetchNames(await inParallelUpTo(MANY_AT_ONCE, some, loadRules), mapRuleIds),
     async check(space) {
       const { id, key, savedBy } = space;
       const rules = await loadRules(space);

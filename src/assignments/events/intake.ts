@@ -59,8 +59,6 @@ type Update = {
   change(transition: AssignmentTransition): AssignmentTransition | undefined;
 };
 
-const MAX_CONCURRENT = 4;
-
 export function createIntake(deps: Deps): Intake {
   const { store, clock, queue, correlation } = deps;
   const { records } = deps.assignments;
@@ -118,7 +116,7 @@ export function createIntake(deps: Deps): Intake {
   async function handleSearchResults(space: RoutedSpace, items: readonly WorkItem[]): Promise<void> {
     const existing = await createAssignmentQueries(store).loadMany(items.map(({ id }) => assignmentId(id)));
     const storedById = new Map(existing.map((stored) => [stored.id, stored]));
-    const results = await inParallel(MAX_CONCURRENT, items, async (item) => {
+    const results = await inParallel(items, async (item) => {
       const id = assignmentId(item.id);
       const report: ItemReport = { item: toItem(item, space), isFound: true };
       const hasRelevantEdit = (assignment: Assignment) => differsFromMatch(assignment, item, space.testedFields ?? []);

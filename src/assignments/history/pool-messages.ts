@@ -15,8 +15,6 @@ export type PoolMessageDeps = Pick<Ports, 'store' | 'clock' | 'correlation'>;
 /** The event that caused a message: the ID of its assignment, and its sequence number there. */
 type EventRef = { readonly id: string; readonly sequence: number };
 
-const MAX_CONCURRENT = 4;
-
 /**
  * Returns the keys of a pool's messages. A message's key has the sequence number of the event that caused it, so it
  * stays with its pool after the work item has left. Failure notices have no such event, and belong to the work item's
@@ -27,7 +25,7 @@ export async function findPoolMessages(
   messages: readonly MessageRef[],
   pool: string,
 ): Promise<readonly string[]> {
-  const messagesWithCauses = await inParallel(MAX_CONCURRENT, messages, async (message) => ({
+  const messagesWithCauses = await inParallel(messages, async (message) => ({
     ...message,
     causes: await loadCauses(deps, message),
   }));

@@ -4,7 +4,7 @@ import { hasSubmissions, isCheckDue } from '../../base/ledger/stored-clicks';
 import type { EntityWrite, Ports } from '../../base/ports';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import { loadWorkingTime } from '../../base/time/calendar';
 import { officeHoursIn, withoutWholeDays } from '../../base/time/office-hours';
@@ -65,8 +65,6 @@ export type ScheduleChanges = {
   /** Refreshes these pools, which also restores Slack user groups that were edited by hand. */
   refreshAll(poolIds: readonly string[]): Promise<void>;
 };
-
-const POOLS_AT_ONCE = 8;
 
 export function createScheduleChanges(deps: Deps): ScheduleChanges {
   const { store, clock, queue, log, ids, correlation, pools, delegations, profiles, membership } = deps;
@@ -193,7 +191,7 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
     },
     async refreshForPerson(person) {
       const ownPools = (await pools.loadAll()).filter(({ members }) => members.some(({ id }) => id === person));
-      await inParallel(POOLS_AT_ONCE, ownPools, ({ id }) => refresh(id));
+      await inParallelUpTo(MANY_AT_ONCE, ownPools, ({ id }) => refresh(id));
     },
   };
 }

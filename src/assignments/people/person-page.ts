@@ -1,6 +1,6 @@
 import { createAudit } from '../../base/ledger/audit';
 import type { AccountId } from '../../base/shared/brand';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import type { AssignedWorkView, RulePlaceView } from '../../features/person/contract';
 import type { Mention, PersonReferences } from '../../features/person/engine';
 import { fetchVisibleSubjects } from '../../features/person/subjects';
@@ -10,7 +10,6 @@ import { isOfferedTo, subjectOf } from '../core/assignment';
 import { namedIn } from '../core/person-references';
 import type { AssignmentServices } from '../services';
 
-const MAX_CONCURRENT = 10;
 /** Each listed work item costs a REST point. */
 const MAX_LISTED = 25;
 const LATEST_ENTRIES = 100;
@@ -20,7 +19,7 @@ export function createPersonPage(services: AssignmentServices): PersonReferences
   const { clock, personReferences, tables, queries } = services;
 
   async function findRules(person: AccountId): Promise<readonly RulePlaceView[]> {
-    const found = await inParallel(MAX_CONCURRENT, await tables.loadSpaces(), async ({ id, key, tableVersion }) =>
+    const found = await inParallelUpTo(MANY_AT_ONCE, await tables.loadSpaces(), async ({ id, key, tableVersion }) =>
       (await tables.loadVersion(id, tableVersion)).table.rules.flatMap(({ name, when }, index) =>
         when !== undefined && mentions(when, person) ? [{ space: key, index, name }] : [],
       ),

@@ -4,7 +4,7 @@ import type { AccountId } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
 import { OutOfTimeError } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
-import { inChunks, inParallel } from '../../base/shared/parallel';
+import { inChunks, inParallelUpTo } from '../../base/shared/parallel';
 import type { PlaceName, ReplacementObstacle } from '../../features/replacement/contract';
 import type { Replacement, Replacer } from '../../features/replacement/engine';
 import type { PlaceResult } from '../../features/replacement/kinds';
@@ -78,7 +78,7 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
   async function isAssignableInAny(spaces: readonly RoutedSpace[], person: AccountId): Promise<boolean> {
     for (const [index, some] of inChunks(SPACES_AT_ONCE, spaces).entries()) {
       if (index > 0 && isTimeUp(clock)) throw new OutOfTimeError();
-      const found = await inParallel(SPACES_AT_ONCE, some, ({ key }) => isAssignableIn(key, person));
+      const found = await inParallelUpTo(SPACES_AT_ONCE, some, ({ key }) => isAssignableIn(key, person));
       if (found.includes(true)) return true;
     }
     return false;

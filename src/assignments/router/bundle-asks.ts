@@ -12,7 +12,6 @@ import type { RouterRun } from './run';
  * for each. This file decides which new asks go into which bundle.
  */
 
-const MAX_CONCURRENT = 4;
 /** This many changed work items in one run suggest a bulk edit, so more are expected in the next runs. */
 const BULK_CHANGES = 10;
 
@@ -36,7 +35,7 @@ export async function bundleAsks(run: RouterRun, steps: readonly StoredStep[]): 
   const isBulkEdit = changedIds.size >= BULK_CHANGES;
 
   const bundleIds = new Map<Ask, string>();
-  await inParallel(MAX_CONCURRENT, groupAsks(newAsks), async (group) => {
+  await inParallel(groupAsks(newAsks), async (group) => {
     const bundleId = await joinOrCreateBundle(run, group, isBulkEdit);
     if (bundleId !== undefined) for (const { ask } of group) bundleIds.set(ask, bundleId);
   });

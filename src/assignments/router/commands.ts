@@ -5,7 +5,7 @@ import { isCheckDue, withoutSubmissions } from '../../base/ledger/stored-clicks'
 import { causedBy, pendingCorrelation } from '../../base/ledger/tracing';
 import type { Ports } from '../../base/ports';
 import type { AccountId, Instant } from '../../base/shared/brand';
-import { inChunks, inParallel } from '../../base/shared/parallel';
+import { inChunks, inParallelUpTo } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import type { SlackIdentity } from '../../site/people/trust';
@@ -67,7 +67,7 @@ export function createCommands(deps: Deps) {
     for (const chunk of inChunks(MAX_CONCURRENT, due)) {
       const facts = openFacts(deps, chunk);
       const at = clock.now();
-      await inParallel(MAX_CONCURRENT, chunk, async (stored) => {
+      await inParallelUpTo(MAX_CONCURRENT, chunk, async (stored) => {
         const checked = await causedBy(pendingCorrelation(stored), () => checkClicks(stored, facts));
         processed.set(stored.id, checked);
         const isReadReusable = checked.applied !== undefined && checked.stored.state.unread === undefined;
@@ -80,7 +80,7 @@ export function createCommands(deps: Deps) {
 
     // A record is paused after a failed check. Clicks that have arrived since then are marked as delayed too.
     const notDue = batch.filter((stored) => !due.includes(stored));
-    await inParallel(MAX_CONCURRENT, notDue, async (stored) => {
+    await inParallelUpTo(MAX_CONCURRENT, notDue, async (stored) => {
       const marked = await delayClicks({ records, clock }, stored, stored.pausedUntil);
       if (marked !== undefined) processed.set(stored.id, marked);
     });

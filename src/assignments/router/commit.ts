@@ -13,7 +13,6 @@ import type { RouterRun } from './run';
  * whose load it changes, so that no one is given too much in a burst.
  */
 
-const MAX_CONCURRENT = 4;
 /** A worker's row has version 1 once it is created, and each write adds one. */
 const NO_ROW_VERSION = 0;
 const NEW_ROW_VERSION = 1;
@@ -33,7 +32,7 @@ export async function* commitSteps(
 
   // Create missing worker rows first, because a transaction cannot create a row conditionally.
   const missing = [...workersIn(steps).keys()].filter((id) => !versions.has(id));
-  await inParallel(MAX_CONCURRENT, missing, (id) => {
+  await inParallel(missing, (id) => {
     const { entity, key, value } = toWorkerWrite(id, IDLE, NO_ROW_VERSION);
     return store.createEntity(entity, key, value);
   });

@@ -1,5 +1,5 @@
 import type { AccountId } from '../../base/shared/brand';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo } from '../../base/shared/parallel';
 import { asksSince, leadsOf } from '../core/assignment';
 import { haveSameLeads } from '../core/choose/lead';
 import type { Team } from '../core/choose/team';
@@ -65,7 +65,7 @@ function reliesOnStandIns({ stored, inputs }: StoredJob, { next, events }: Assig
 /** Returns undefined if a delegate can open the work item, or if no contact can. */
 async function fallBackToContacts(run: RouterRun, assignment: Assignment, team: Team): Promise<Team | undefined> {
   async function filterByAccess(people: readonly AccountId[] = []): Promise<readonly AccountId[]> {
-    const notDenied = await inParallel(MAX_CONCURRENT, people, async (id) =>
+    const notDenied = await inParallelUpTo(MAX_CONCURRENT, people, async (id) =>
       (await run.fetchAccess(assignment, id)) === 'no' ? [] : [id],
     );
     return notDenied.flat();

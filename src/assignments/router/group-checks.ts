@@ -60,7 +60,6 @@ const REVIEWED_KEY = 'pool-checks-due';
 const LOOKUP_TIMEOUT_MS = 1_500;
 /** A person is in about ten groups, each of which costs as much as a member in a list. */
 const MEMBERS_PER_LOOKUP = 10;
-const MAX_CONCURRENT = 4;
 
 /** Lets the hourly review of waiting work refresh its pools, even those that were refreshed within the hour. */
 export const makeRefreshesDue = ({ store, clock }: Pick<Ports, 'store' | 'clock'>): Promise<void> =>
@@ -175,7 +174,7 @@ export function openGroupChecks(deps: Deps) {
     noteUse,
     /** Finds out whether the people whom the step chooses have left. Never throws. */
     async check(step: RoutingJob): Promise<void> {
-      await inParallel(MAX_CONCURRENT, poolChoicesIn(step), checkChoice);
+      await inParallel(poolChoicesIn(step), checkChoice);
     },
     /** Whether this run has found that someone left one of the job's pools, whose list is now about to be refreshed. */
     awaitsRefresh: ({ roster }: RoutingJob): boolean =>

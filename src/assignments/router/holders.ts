@@ -1,6 +1,6 @@
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { PermanentError } from '../../base/shared/errors';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import { isArchived, isAsking, leadsOf, nomineeOf } from '../core/assignment';
 import type { Departure } from '../core/codes';
 import { activeHolderOf } from '../core/context';
@@ -8,8 +8,6 @@ import type { HolderCheck, HolderChecks } from '../core/review';
 import { isHeldOutsideRules } from '../core/waiting/stranded';
 import type { Assignment } from '../schema/assignment-schema';
 import type { RouterRun } from './run';
-
-const SPACES_AT_ONCE = 10;
 
 /**
  * Finds out whether the holders can still work in their spaces: they must be active, able to browse, and assignable.
@@ -22,7 +20,7 @@ export async function checkHolders(
   since: Instant,
 ): Promise<HolderChecks> {
   const spaceIds = [...new Set(assignments.map(({ item }) => item.space))];
-  const checks = await inParallel(SPACES_AT_ONCE, spaceIds, async (id) => {
+  const checks = await inParallelUpTo(MANY_AT_ONCE, spaceIds, async (id) => {
     const { space } = await run.loadTable(id);
     if (!space?.isOn) return [];
     // Baton watches the work that it has routed, and work that arrived with an assignee while routing was on.

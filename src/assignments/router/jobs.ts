@@ -1,7 +1,7 @@
 import { hasSubmissions } from '../../base/ledger/stored-clicks';
 import { HOUR_MS } from '../../base/shared/durations';
 import { lazily } from '../../base/shared/lazily';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import { assignmentId, spaceKeyOf } from '../core/assignment';
 import { withAppliedRule } from '../core/choose/match';
 import { isUsableIn } from '../core/choose/usable';
@@ -29,15 +29,13 @@ export type StoredJob = RoutingJob & {
   readonly inputs?: { readonly before: AssignmentTransition; readonly facts: RoutingFacts; readonly roster: Roster };
 };
 
-const MAX_CONCURRENT = 8;
-
 export async function prepareJobs(run: RouterRun, batch: readonly SyncedAssignment[]): Promise<readonly StoredJob[]> {
   // The daily comparison checks whether holders can still work. Work that has just resumed, as after a customer's
   // reply, has its holder checked right away, with answers from Jira that are at most an hour old.
   const resumed = batch.map(({ transition }) => transition.next).filter(({ holder }) => holder?.isResumed);
   const checkResumedHolders = lazily(() => checkHolders(run, resumed, run.at - HOUR_MS));
 
-  const jobs = await inParallel(MAX_CONCURRENT, batch, async (synced): Promise<StoredJob> => {
+  const jobs = await inParallelUpTo(MANY_AT_ONCE, batch, async (synced): Promise<StoredJob> => {
     const { stored, transition } = synced;
     // An offer must not time out while a click is waiting to be checked.
     if (hasSubmissions(stored)) return { stored, transition, roster: NO_ROSTER };
@@ -88,11 +86,11 @@ async function buildRoster(
 ): Promise<Roster> {
   const needed = rosterRequestFor(transition, facts);
   const spaceKey = spaceKeyOf(transition.next.item);
-  const loadedTeams = await inParallel(MAX_CONCURRENT, needed.pools, (id) => run.loadTeam(id, spaceKey));
+  const loadedTeams = await inParallelUpTo(MANY_AT_ONCE, needed.pools, (id) => run.loadTeam(id, spaceKey));
   const teams = loadedTeams.flatMap((team) => (team && isUsableIn(team, transition.next.item.space) ? [team] : []));
   const members = teams.flatMap((team) => team.members);
-  const people = await inParallel(
-    MAX_CONCURRENT,
+  const people = await inParallelUpTo(
+    MANY_AT_ONCE,
     needed.people,
     async (id) => members.find((member) => member.id === id) ?? run.fetchPresence(id),
   );

@@ -1,7 +1,7 @@
 import { isTimeUp } from '../../base/ledger/time-left';
 import type { AccountId } from '../../base/shared/brand';
 import { UnavailableError } from '../../base/shared/errors';
-import { alongside, inChunks, inParallel } from '../../base/shared/parallel';
+import { alongside, inChunks, inParallelUpTo } from '../../base/shared/parallel';
 import type { Workers } from '../core/choose/team';
 import { compareJobs, decideJobs, type RouterStep } from '../core/step';
 import { set, setSearch } from '../core/transition';
@@ -58,7 +58,7 @@ async function decideAndCheckAccess(
   workers: Workers,
 ): Promise<readonly StoredStep[]> {
   const steps = decideJobs(jobs, workers);
-  const results = await inParallel(CHECKED_AT_ONCE, [...jobs.entries()], async ([index, job]) => {
+  const results = await inParallelUpTo(CHECKED_AT_ONCE, [...jobs.entries()], async ([index, job]) => {
     const step = steps[index];
     if (step !== undefined && asksLeadTooSoon(run, step)) return awaitRefresh(run, job);
     const checkedJob = await alongside(checkChosenPerson(run, job, step), step && run.groupChecks.check(step));

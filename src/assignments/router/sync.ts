@@ -2,7 +2,7 @@ import { hasSubmissions } from '../../base/ledger/stored-clicks';
 import { causedBy, pendingCorrelation } from '../../base/ledger/tracing';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { TransientError } from '../../base/shared/errors';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo } from '../../base/shared/parallel';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import { idOf } from '../../site/subjects/reading/field-value';
 import { hasPendingWrite, holderAndNominee } from '../core/assignment';
@@ -81,7 +81,7 @@ export function createSync(run: RouterRun): Sync {
     }
 
     const mayReuseRead = toRead.filter(({ id }) => !reread.has(id));
-    await inParallel(MAX_CONCURRENT, mayReuseRead, (stored) => writeAfterClick(stored, clickReads?.get(stored.id)));
+    await inParallelUpTo(MAX_CONCURRENT, mayReuseRead, (stored) => writeAfterClick(stored, clickReads?.get(stored.id)));
     const toFetch = toRead.filter(lacksResult);
     if (toFetch.length > 0) await fetchAndSync(toFetch, reread);
     return batch.flatMap((stored) => results.get(keyOf(stored)) ?? []);
@@ -128,7 +128,7 @@ export function createSync(run: RouterRun): Sync {
   }
 
   async function fetchAndSync(batch: readonly StoredAssignment[], reread: ReadonlySet<string>): Promise<void> {
-    const tables = await inParallel(MAX_CONCURRENT, batch, ({ state }) => run.loadTable(state.item.space));
+    const tables = await inParallelUpTo(MAX_CONCURRENT, batch, ({ state }) => run.loadTable(state.item.space));
     const fields = [...new Set([...new Set(tables)].flatMap((table) => table.fields))];
     const ids = batch.map(({ state }) => state.item.id);
     // Awaited inside `syncOrPostpone`, so that a failure postpones these work items instead of ending the run.
@@ -136,7 +136,7 @@ export function createSync(run: RouterRun): Sync {
       .fetchWorkItems(ids, fields, [PROPERTY_KEY])
       .then((workItems) => new Map(workItems.map((workItem) => [workItem.id, workItem])));
 
-    await inParallel(MAX_CONCURRENT, [...batch.entries()], async ([index, stored]) => {
+    await inParallelUpTo(MAX_CONCURRENT, [...batch.entries()], async ([index, stored]) => {
       // Even a late run gets a little further, and leaves out no work that may have to page someone.
       if (index >= MAX_CONCURRENT && run.isLate() && !mayNeedPage(stored.state)) return;
       const isComparison = reread.has(stored.id);
@@ -232,7 +232,7 @@ async function findPeopleWithoutAccess(run: RouterRun, assignment: Assignment): 
   const isInBatonsCare =
     assignment.routing !== undefined || (space?.isOn && isHeldOutsideRules(assignment, space.since));
   if (!isInBatonsCare) return [];
-  const denied = await inParallel(2, holderAndNominee(assignment), async (id) =>
+  const denied = await inParallelUpTo(2, holderAndNominee(assignment), async (id) =>
     (await run.fetchAccess(assignment, id)) === 'no' ? [id] : [],
   );
   return denied.flat();

@@ -1,7 +1,7 @@
 import type { Instant } from '../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
 import { PermanentError } from '../../base/shared/errors';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import { confirmByCounts } from '../../clients/atlassian/counting';
 import { OVERLAP_MS } from '../../site/subjects/events/lost-event-search';
 import { assignmentId, isArchived, isWriteRefused, nomineeOf, spaceKeyOf } from '../core/assignment';
@@ -19,7 +19,6 @@ import type { RouterRun } from './run';
 
 /** Each work item is still read this often, for what no search shows, such as the property's unindexed members. */
 const READ_PERIOD_DAYS = 14;
-const MAX_CONCURRENT = 8;
 
 /**
  * Returns the IDs of the assignments that a comparison need not read, because Jira's search shows that their work items
@@ -33,7 +32,7 @@ export async function findUnchanged(
   // Archived work is in no search, so no count would confirm it.
   const archived = assignments.filter(isArchived);
   const others = assignments.filter((state) => !isArchived(state));
-  const candidates = await inParallel(MAX_CONCURRENT, others, async (state) => {
+  const candidates = await inParallelUpTo(MANY_AT_ONCE, others, async (state) => {
     const wasEdited = state.item.updatedAt > since;
     const mustBeRead = wasEdited || isRoutineReadDue(state, since, run.at) || (await dependsOnRead(run, state));
     return mustBeRead ? [] : [state];

@@ -18,17 +18,13 @@ type Deps = {
 
 export type LeadDeps = { clock: Clock; delegations: Pick<Delegations, 'loadRules'> };
 
-const MAX_CONCURRENT = 4;
-
 /** The work that could be offered to these people, up to `most` work items per pool. */
 export async function findWorkToWake(
   deps: Deps,
   people: ReadonlySet<AccountId>,
   most: number,
 ): Promise<readonly string[]> {
-  const lists = await inParallel(MAX_CONCURRENT, await findPoolsToWake(deps, people), (pool) =>
-    listUnplaced(deps, pool, most),
-  );
+  const lists = await inParallel(await findPoolsToWake(deps, people), (pool) => listUnplaced(deps, pool, most));
   return [...new Set(lists.flat())];
 }
 

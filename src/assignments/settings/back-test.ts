@@ -2,7 +2,7 @@ import { isAboutToEnd, isTimeUp } from '../../base/ledger/time-left';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { type AccountId, type Instant, toAccountId } from '../../base/shared/brand';
 import { PermanentError } from '../../base/shared/errors';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import { NEVER } from '../../base/time/instant';
 import type { FoundWorkItem, Project } from '../../clients/atlassian/jira/routing';
 import { type Absence, KEEP_ENDED_MS } from '../../site/people/core/absence';
@@ -21,7 +21,6 @@ import type { BackTestItem, BackTestView } from './contract';
 import type { SettingsDeps } from './deps';
 
 const MAX_TESTED = 200;
-const MAX_CONCURRENT = 10;
 const WEEK_MS = 7 * 86_400_000;
 
 const TOO_SLOW = refused('The test took too long. Try again, or turn off some rules in the draft.');
@@ -58,7 +57,7 @@ export async function runBackTest(
     return refused(`To test rules, you need the “Browse projects” permission in ${project.key}.`);
   const table = { rules, matches: compileMatcher(rules), matchOf: compileTable(rules, space) };
   const tested = approvalsTestedBy(rules);
-  const matched = await inParallel(MAX_CONCURRENT, found, async (item) => {
+  const matched = await inParallelUpTo(MANY_AT_ONCE, found, async (item) => {
     // Approvals take calls for each work item, so the older ones are left out if the time is up.
     if (tested.length > 0 && isTimeUp(clock)) return [];
     const approvals = tested.length === 0 ? [] : await deps.approvalFacts.on(item.id, tested);
@@ -69,7 +68,7 @@ export async function runBackTest(
   const usedPools = [...new Set(items.flatMap(({ match }) => (match ? poolsIn(match) : [])))];
   const now = clock.now();
   const shiftMs = shiftToWeekBefore(items, now);
-  const stored = await inParallel(MAX_CONCURRENT, await deps.pools.loadMany(usedPools), (pool) =>
+  const stored = await inParallelUpTo(MANY_AT_ONCE, await deps.pools.loadMany(usedPools), (pool) =>
     loadTestFacts(deps, pool, viewer, shiftMs),
   );
   const { teams, isIncomplete } = await buildPreviewTeams(deps, stored, space.key);

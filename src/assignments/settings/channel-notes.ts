@@ -1,4 +1,4 @@
-import { inParallel } from '../../base/shared/parallel';
+import { inSequence } from '../../base/shared/parallel';
 import type { Pools } from '../definition/pools';
 import type { Pool, PoolDraft } from '../schema/pool-schema';
 import { poolsOf, type RoutingWarning, type TableDraft } from '../schema/table-schema';
@@ -23,7 +23,7 @@ export async function findNewChannelWarnings(
   const added = (await pools.list()).filter(({ id, spaces }) => named.includes(id) && !spaces.includes(spaceId));
   const withChannel = (await pools.loadMany(added.map(({ id }) => id))).filter(({ channel }) => channel !== undefined);
   const notes = new Map(
-    await inParallel(1, withChannel, async (pool) => {
+    await inSequence(withChannel, async (pool) => {
       const mayEdit = await mayEditPool(pool);
       return [pool.id, channelNoteOf(pool, { mayEdit })] as const;
     }),

@@ -3,7 +3,7 @@ import * as z from 'zod/mini';
 import { type Answer, answered, type RefusedAnswer, refused, refusedFor } from '../../base/shared/answer';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import { isSameJson } from '../../base/shared/same-json';
 import type { Project } from '../../clients/atlassian/jira/routing';
@@ -55,7 +55,6 @@ type SavedPool = PoolView & Pick<RoutingCheck, 'warnings'>;
 type RefreshedPool = PoolView & { effects: readonly string[] };
 
 const LISTED_MEMBERS = 6;
-const WRITES_AT_ONCE = 8;
 
 const GONE = refused('This pool doesn’t exist, or it was archived.');
 const NOT_ADMIN = refused('Only a Jira admin can create a pool. Ask one to create it with you as its lead.');
@@ -148,7 +147,7 @@ export function createPoolCalls(deps: SettingsDeps) {
     if (!input.isImport) return askToConfirm(sentencesOf(effects), input.confirmed);
     // This precedes the save, or the router could take the work back first.
     const cause = { id: deps.ids.next('cmd'), correlation: deps.correlation };
-    await inParallel(WRITES_AT_ONCE, effects.kept, (id) =>
+    await inParallelUpTo(MANY_AT_ONCE, effects.kept, (id) =>
       deps.assignments.records.change(id, cause, (state, now) => ok(detachHolder(begin(state, now), existing.id))),
     );
     return undefined;

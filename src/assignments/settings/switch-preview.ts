@@ -1,5 +1,5 @@
 import { createAudit } from '../../base/ledger/audit';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import type { FoundWorkItem } from '../../clients/atlassian/jira/routing';
 import { assignmentId } from '../core/assignment';
 import { approvalsTestedBy, compileTable } from '../core/choose/match';
@@ -24,7 +24,6 @@ type Sample = {
 const MAX_TESTED = 50;
 const MAX_SPACES = 5;
 const MAX_COUNTED = 500;
-const MAX_CONCURRENT = 8;
 
 /**
  * Shows what the routing switch of a space or a pool would do in each position: on, off, or shadow mode, in which Baton
@@ -34,7 +33,7 @@ export async function previewSwitch(deps: SwitchDeps, target: SwitchTarget): Pro
   const [pools, all] = await Promise.all([deps.pools.list(), deps.tables.loadSpaces()]);
   const affectedSpaceIds = target.kind === 'space' ? [target.id] : pools.find(({ id }) => id === target.id)?.spaces;
   const spaces = all.filter(({ id }) => affectedSpaceIds?.includes(id)).slice(0, MAX_SPACES);
-  const samples = await inParallel(MAX_CONCURRENT, spaces, async (space): Promise<Sample> => {
+  const samples = await inParallelUpTo(MANY_AT_ONCE, spaces, async (space): Promise<Sample> => {
     const rules = await deps.tables.loadRules(space);
     return {
       space,
@@ -104,7 +103,7 @@ async function loadShadowChoices(
 ): Promise<readonly ShadowChoice[]> {
   const audit = createAudit({ store });
   const stored = await createAssignmentQueries(store).loadMany(items.map(({ id }) => assignmentId(id)));
-  const choices = await inParallel(MAX_CONCURRENT, stored, async ({ id, state: { explainedAt, item, matched } }) => {
+  const choices = await inParallelUpTo(MANY_AT_ONCE, stored, async ({ id, state: { explainedAt, item, matched } }) => {
     if (explainedAt === undefined) return [];
     const { data: event } = assignmentEvent.safeParse((await audit.read(id, [explainedAt])).get(explainedAt)?.event);
     if (event?.type !== 'assignment.resolved' || event.outcome !== 'shadow') return [];

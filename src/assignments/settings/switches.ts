@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, refused } from '../../base/shared/answer';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import { call } from '../../features/call';
 import { POSITIONS } from '../core/codes';
 import { positionOf } from '../core/switches';
@@ -10,8 +10,6 @@ import type { SwitchPreview, SwitchView } from './switches-contract';
 const id = z.string().check(z.regex(/^[\w-]{1,64}$/, 'must be an ID'));
 const target = z.object({ kind: z.enum(['space', 'pool']), id });
 const switchInput = z.object({ id, position: z.enum(POSITIONS) });
-
-const MAX_CONCURRENT = 10;
 
 /** The calls for Switches, where a Jira admin sets routing to on, off, or shadow mode for each space and pool. */
 export function createSwitchCalls(deps: SwitchDeps) {
@@ -60,7 +58,7 @@ export function createSwitchCalls(deps: SwitchDeps) {
           return refused('This pool was archived. Reload the page.');
         await assignments.queueReview({ pool });
         const spaces = await findSpacesToReview(deps, pool, position === 'on');
-        await inParallel(MAX_CONCURRENT, spaces, (space) => assignments.queueReview({ space }));
+        await inParallelUpTo(MANY_AT_ONCE, spaces, (space) => assignments.queueReview({ space }));
         return answered(null);
       },
     }),
@@ -80,7 +78,7 @@ async function findSpacesToReview(
 ): Promise<readonly string[]> {
   const spaceIds = (await pools.list()).find((each) => each.id === pool)?.spaces ?? [];
   if (isOn) return spaceIds;
-  const found = await inParallel(MAX_CONCURRENT, spaceIds, async (spaceId) => {
+  const found = await inParallelUpTo(MANY_AT_ONCE, spaceIds, async (spaceId) => {
     const space = await tables.loadSpace(spaceId);
     const saved = space && (await tables.loadVersion(spaceId, space.tableVersion));
     return saved?.table.rules.some(({ notYet }) => notYet) ? [spaceId] : [];

@@ -4,7 +4,7 @@ import type { Clock } from '../../base/ports';
 import { type Answer, answered, refusedFor } from '../../base/shared/answer';
 import { lazily } from '../../base/shared/lazily';
 import { isSameName } from '../../base/shared/names';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo } from '../../base/shared/parallel';
 import { parseOrThrow } from '../../base/shared/parse';
 import type { ApprovalFacts } from '../../features/approval-facts';
 import type { ItemName } from '../../features/site-file/file-schema';
@@ -126,7 +126,7 @@ async function exportTables({
   const [listed, spaces] = await Promise.all([pools.list(), tables.loadEverySpace()]);
   const [projects, saved] = await Promise.all([
     jira.fetchProjectsById(spaces.map(({ id }) => id)),
-    inParallel(MAX_CONCURRENT, spaces, async (space) => {
+    inParallelUpTo(MAX_CONCURRENT, spaces, async (space) => {
       const { table } = await tables.loadVersion(space.id, space.tableVersion);
       const definitions = await approvalFacts.find(table.rules.flatMap(({ when }) => definitionsIn(when)));
       return { space, table, definitions };
@@ -141,7 +141,7 @@ async function exportTables({
     return isTimeUp(clock) ? fetchSiteStatuses() : jira.fetchStatuses(id);
   }
 
-  return inParallel(MAX_CONCURRENT, saved, async ({ space, table, definitions }) => {
+  return inParallelUpTo(MAX_CONCURRENT, saved, async ({ space, table, definitions }) => {
     const referable = { pool: listed, status: await fetchStatuses(space, table), definition: definitions };
     const renamed = isTimeUp(clock) ? undefined : await refreshUnlessDown(tables, space);
     const tableWithNames = translate({ ...table, rules: renamed ?? table.rules }, (kind, key) =>
@@ -184,7 +184,7 @@ async function findPoolsWithoutSchedule(
 ): Promise<readonly string[]> {
   const listed = await pools.list();
   const onCallPools = new Set(rules.filter(({ strategy }) => strategy === 'on-call').flatMap(({ pool }) => pool ?? []));
-  const lacking = await inParallel(MAX_CONCURRENT, [...onCallPools], async (name) => {
+  const lacking = await inParallelUpTo(MAX_CONCURRENT, [...onCallPools], async (name) => {
     const pool = listed.find((each) => isSameName(each.name, name));
     const isComing = [SCHEDULE, SHIFTS].some((kind) => isImportedEarlier(earlier, kind, name));
     return isComing || (pool && (await schedules.loadRota(pool.id))) ? [] : [name];

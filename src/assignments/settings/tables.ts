@@ -47,7 +47,6 @@ const switchInput = z.object({ space: spaceName, isOn: z.boolean(), ...shadow })
 const limits = { rules: MAX_RULES };
 
 const PAGE_SIZE = 20;
-const MAX_CONCURRENT = 4;
 
 const NOT_ADMIN = refused('Only an admin of this space or a Jira admin can do this.');
 export const HIDDEN = refused(
@@ -190,9 +189,7 @@ export function createTableCalls(deps: SettingsDeps) {
         async ({ id }, { before = Number.POSITIVE_INFINITY }): Promise<Answer<readonly TableVersionView[]>> => {
           const newest = Math.min((await tables.loadSpace(id))?.tableVersion ?? 0, before - 1);
           const numbers = Array.from({ length: Math.min(PAGE_SIZE, newest) }, (_, index) => newest - index);
-          return answered(
-            (await inParallel(MAX_CONCURRENT, numbers, (each) => tables.loadVersion(id, each))).map(toVersionView),
-          );
+          return answered((await inParallel(numbers, (each) => tables.loadVersion(id, each))).map(toVersionView));
         },
       ),
     }),

@@ -41,7 +41,6 @@ type Deps = SharedWorkDeps &
     pools: Pick<Pools, 'loadAll'>;
   };
 
-const MAX_CONCURRENT = 4;
 const SHOWN_POOLS = 10;
 /** A task's lines share one block of 3,000 characters. */
 const SHOWN_REASONS = 4;
@@ -56,7 +55,7 @@ export async function loadInboxEntries(deps: Deps, account: AccountId): Promise<
 }
 
 async function buildOverview(deps: Deps, pools: readonly Pool[]): Promise<Overview> {
-  const lines = await inParallel(MAX_CONCURRENT, pools.slice(0, SHOWN_POOLS), async ({ id, name }) =>
+  const lines = await inParallel(pools.slice(0, SHOWN_POOLS), async ({ id, name }) =>
     toSentence([`${name} · `, ...(await describeWaitingWork(deps, id))], slackDate),
   );
   const more = pools.length - lines.length;

@@ -13,17 +13,13 @@ export type OpenAskDeps = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
 
 export type AwaitedAsk = StoredAssignment & { readonly ask: Ask };
 
-const MAX_CONCURRENT = 4;
-
 /** The asks behind a person's open notifications that still wait for their answer, whether sent alone or in a list. */
 export async function loadOpenAsks(
   deps: OpenAskDeps,
   account: AccountId,
   rows: readonly Notification[],
 ): Promise<readonly AwaitedAsk[]> {
-  const bundledIds = await inParallel(MAX_CONCURRENT, recordIdsIn(rows, BUNDLE_PREFIX), (id) =>
-    loadOpenMemberIds(deps, id),
-  );
+  const bundledIds = await inParallel(recordIdsIn(rows, BUNDLE_PREFIX), (id) => loadOpenMemberIds(deps, id));
   const ids = new Set([...recordIdsIn(rows, ASSIGNMENT_PREFIX), ...bundledIds.flat()]);
   return (await deps.queries.loadListed([...ids])).flatMap((stored) =>
     stored.state.asks

@@ -33,7 +33,6 @@ type Addition = Omit<Day, 'until'> & { readonly at: Instant };
 
 const MAX_LOG_ENTRIES = { perRun: 300, perView: 100 };
 const PAUSE_SECONDS = 20;
-const MAX_CONCURRENT = 4;
 const RULE_DAYS = 30;
 /** Prevents a rule named “constructor” from colliding with inherited object properties. */
 const RULE_PREFIX = 'rule:';
@@ -75,10 +74,8 @@ export function createMetrics(deps: Deps): Metrics {
       ]);
       const batch = await readSamples(store, { from, until }, MAX_LOG_ENTRIES.perRun);
       if (batch.isEmpty) return;
-      await inParallel(MAX_CONCURRENT, [...new Set(batch.samples.map(({ pool }) => pool))], (id) =>
-        addToPool(id, batch),
-      );
-      await inParallel(MAX_CONCURRENT, [...new Set(batch.matches.map(({ space }) => space))], (space) =>
+      await inParallel([...new Set(batch.samples.map(({ pool }) => pool))], (id) => addToPool(id, batch));
+      await inParallel([...new Set(batch.matches.map(({ space }) => space))], (space) =>
         addToDays(rulesOwner(space), ruleAdditionsOf(space, batch), batch),
       );
       const isSaved = await saveProgress(store, { version, until: batch.until });

@@ -68,7 +68,6 @@ export type Batches = {
 };
 
 const PAGE = 50;
-const MAX_CONCURRENT = 4;
 /** The pause between two pages, so that a batch doesn't delay new work. */
 const PAUSE_SECONDS = 10;
 const STALLED_MS = 5 * MINUTE_MS;
@@ -122,7 +121,7 @@ export function createBatches(deps: Deps): Batches {
 
   async function routePage(space: RoutedSpace, running: Batch): Promise<Batch> {
     const workItems = await jira.fetchWorkItems(running.left.slice(0, PAGE), fieldsFor(space, []));
-    const results = await inParallel(MAX_CONCURRENT, workItems, async (workItem) =>
+    const results = await inParallel(workItems, async (workItem) =>
       (await route(workItem, space, running)) ? [assignmentId(workItem.id)] : [],
     );
     const routed = results.flat();
@@ -164,7 +163,7 @@ export function createBatches(deps: Deps): Batches {
       const documents = (await tables.loadSpaces()).map(({ id }) => ({ id, ...documentOf(id) }));
       if (documents.length === 0) return;
       const rows = await store.getMany(documents.map(({ ref }) => ref));
-      await inParallel(MAX_CONCURRENT, documents, async ({ id, from }) => {
+      await inParallel(documents, async ({ id, from }) => {
         const latestBatch = from(rows).data.batch;
         if (latestBatch && isRunning(latestBatch) && clock.now() - latestBatch.advancedAt > STALLED_MS)
           await queuePage(id);

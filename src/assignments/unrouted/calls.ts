@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, refused } from '../../base/shared/answer';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { Quota } from '../../clients/atlassian/quota';
 import { call } from '../../features/call';
@@ -95,7 +95,7 @@ export function createUnroutedCalls(deps: Deps) {
         const routedSpaces = (await loadSpaces(input)).filter((space) => positionOf(space) === 'on');
         const heldUntil = routedSpaces.length === 0 ? undefined : await quota.lowUntil();
         if (heldUntil !== undefined) return answered({ spaces: [], moreSpaces: 0, heldUntil });
-        const spaces = await inParallel(MAX_CONCURRENT, routedSpaces.slice(0, MAX_SPACES), (space) =>
+        const spaces = await inParallelUpTo(MAX_CONCURRENT, routedSpaces.slice(0, MAX_SPACES), (space) =>
           countIn(space, input.pool, caller),
         );
         return answered({ spaces, moreSpaces: routedSpaces.length - spaces.length });

@@ -1,6 +1,6 @@
 import { isTimeUp } from '../../base/ledger/time-left';
 import { PermanentError } from '../../base/shared/errors';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import type { FoundWorkItems, WorkItemSearch } from '../../clients/atlassian/jira/routing';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import { withApprovals } from '../../site/subjects/core/approval-fact';
@@ -43,7 +43,6 @@ type UnroutedQuery = {
  * waiting work can't hide the work that Baton has never routed.
  */
 const SEARCHES = ['batonWork is EMPTY', 'batonWork = unassigned'];
-const MAX_CONCURRENT = 10;
 
 /** Finds open, unassigned work that Baton isn't routing. Includes only what the viewer can open. */
 export async function findUnrouted(
@@ -85,7 +84,7 @@ export async function findUnrouted(
   }
 
   // Approvals take calls for each work item, so the less urgent ones are left out if the time is up.
-  const classified = await inParallel(MAX_CONCURRENT, workItems, async (workItem) =>
+  const classified = await inParallelUpTo(MANY_AT_ONCE, workItems, async (workItem) =>
     testedApprovals.length > 0 && isTimeUp(deps.clock) ? undefined : classify(workItem),
   );
 

@@ -1,5 +1,5 @@
 import { type Answer, answered } from '../../base/shared/answer';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import { call } from '../../features/call';
 import { deferralOf, spaceKeyOf } from '../core/assignment';
 import type { Pools } from '../definition/pools';
@@ -12,8 +12,6 @@ type Deps = {
   queries: Pick<AssignmentQueries, 'scanWaiting' | 'scanOutOfSight' | 'scanNotYet'>;
 };
 
-const MAX_CONCURRENT = 10;
-
 export const createHeldBackCall = ({ pools, queries }: Deps) => ({
   /** Counts for Health the work that may need an assignee, but that Baton can ask no one about. It names no work item. */
   'routing/held-back': call({
@@ -24,7 +22,7 @@ export const createHeldBackCall = ({ pools, queries }: Deps) => ({
       const [waiting, outOfSight, deferred] = await Promise.all([
         queries.scanWaiting(),
         queries.scanOutOfSight(),
-        inParallel(MAX_CONCURRENT, listed, ({ id }) => queries.scanNotYet(id)),
+        inParallelUpTo(MANY_AT_ONCE, listed, ({ id }) => queries.scanNotYet(id)),
       ]);
       return answered([waiting, outOfSight, ...deferred].flatMap(heldBackIn).reduce(addToGroup, []));
     },

@@ -1,8 +1,20 @@
+/** Loops nest, and all of them share the rate limits of Forge, Jira, and Slack. */
+const DEFAULT_AT_ONCE = 4;
+
+/** For a long list of quick calls, which wouldn't end in time at the default. */
+export const MANY_AT_ONCE = 10;
+
+export const inParallel = <T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<readonly R[]> =>
+  inParallelUpTo(DEFAULT_AT_ONCE, items, work);
+
+export const inSequence = <T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<readonly R[]> =>
+  inParallelUpTo(1, items, work);
+
 /**
  * Runs `work` on at most `limit` items at a time and returns the results in order. If an item fails, this still waits
  * for the work in progress, which would otherwise continue in a later invocation.
  */
-export async function inParallel<T, R>(
+export async function inParallelUpTo<T, R>(
   limit: number,
   items: readonly T[],
   work: (item: T) => Promise<R>,

@@ -1,4 +1,4 @@
-import { inChunks, inParallel } from '../../base/shared/parallel';
+import { inChunks, inParallelUpTo } from '../../base/shared/parallel';
 
 /** Finding this few matches by halving would cost about as much as reading them. */
 const FEW = 6;
@@ -20,6 +20,6 @@ export async function confirmByCounts<Item>(
   if (possibleMatches <= FEW) return [];
   const halves = inChunks(Math.ceil(items.length / 2), items);
   return (
-    await inParallel(maxConcurrent, halves, (half) => confirmByCounts(half, count, Math.ceil(maxConcurrent / 2)))
+    await inParallelUpTo(maxConcurrent, halves, (half) => confirmByCounts(half, count, Math.ceil(maxConcurrent / 2)))
   ).flat();
 }

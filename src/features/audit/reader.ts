@@ -25,7 +25,6 @@ export type AuditReader = Required<Pick<EngineAudit, 'loadAuditedRecords' | 'may
   describeEntries(entries: readonly AuditEntry[]): Promise<readonly AuditLine[]>;
 };
 
-const MAX_CONCURRENT = 4;
 const SOURCES: Readonly<Record<string, string>> = {
   slack: 'Slack',
   jira: 'Jira',
@@ -43,7 +42,7 @@ export const createReader = ({ audit, names, engines, recordWords, others }: Dep
 
   async read(refs) {
     const records = [...new Set(refs.map(({ record }) => record))];
-    const entries = await inParallel(MAX_CONCURRENT, records, (record) => {
+    const entries = await inParallel(records, (record) => {
       const sequences = refs.filter((ref) => ref.record === record).map(({ sequence }) => sequence);
       return loadEntries(audit, record, sequences);
     });

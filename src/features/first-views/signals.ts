@@ -17,7 +17,6 @@ import type { EngineWithFirstViews } from './engine';
  * signal after a bulk change finds the change with its next poll.
  */
 export const MAX_SIGNALS = 12;
-const MAX_CONCURRENT = 4;
 
 export const subjectChannel = subjectRef;
 export const inboxChannel = (account: string): string => `person:${account}`;
@@ -57,7 +56,7 @@ export function createSignals(
   /** Never throws. While Realtime fails, it gives up after a few calls. */
   async function send(): Promise<void> {
     const channels = [...subjectChannels, ...inboxChannels].slice(0, MAX_SIGNALS);
-    await inParallel(MAX_CONCURRENT, channels, (channel) => realtime.signal(channel)).catch(async (error: unknown) => {
+    await inParallel(channels, (channel) => realtime.signal(channel)).catch(async (error: unknown) => {
       log.info('signal-not-sent', describeError(error));
       const { observeRefusal } = await import('../../base/ledger/observations');
       return observeRefusal({ store, clock, log }, 'realtime', error);

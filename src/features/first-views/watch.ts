@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { type Answer, answered } from '../../base/shared/answer';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo } from '../../base/shared/parallel';
 import { openSubject } from '../../site/subjects/reading/opened-subject';
 import type { Viewer } from '../../site/subjects/viewer';
 import { call } from '../call';
@@ -79,7 +79,7 @@ export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
 /** The engines load side by side, so that neither uses up the other's time. */
 async function joinInboxes(engines: readonly FirstViews[], viewer: Viewer): Promise<Answer<object>> {
   const parts: object[] = [];
-  for (const part of await inParallel(engines.length, engines, (engine) => engine.inbox(viewer))) {
+  for (const part of await inParallelUpTo(engines.length, engines, (engine) => engine.inbox(viewer))) {
     if (!part.ok) return part;
     parts.push(part.value);
   }

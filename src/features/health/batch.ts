@@ -1,12 +1,11 @@
 import * as z from 'zod/mini';
 import { type Answer, answered } from '../../base/shared/answer';
 import { describeError } from '../../base/shared/errors';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import { type CallTable, call } from '../call';
 import type { Services } from '../module';
 
 const MAX_CALLS = 30;
-const MAX_CONCURRENT = 8;
 
 const batchedCall = z.object({
   name: z.string().check(
@@ -42,7 +41,7 @@ export const createBatchCall = (services: Services) => ({
         }
       }
 
-      return answered(await inParallel(MAX_CONCURRENT, calls, runCall));
+      return answered(await inParallelUpTo(MANY_AT_ONCE, calls, runCall));
     },
   }),
 });

@@ -1,7 +1,7 @@
 import { isTimeUp } from '../../base/ledger/time-left';
 import type { Clock } from '../../base/ports';
 import { unlessNewer } from '../../base/shared/newer-rows';
-import { inChunks, inParallel } from '../../base/shared/parallel';
+import { inChunks, inParallelUpTo, inSequence, MANY_AT_ONCE } from '../../base/shared/parallel';
 import type { UnmatchedNamesView } from './contract';
 
 type Heading = Pick<UnmatchedNamesView, 'kind' | 'id' | 'name'>;
@@ -15,7 +15,6 @@ type NameCheck<Setting> = {
 
 /** As many spaces as one call can read. */
 const PORTION_SIZE = 50;
-const MAX_CONCURRENT = 8;
 
 /**
  * Checks an engine's definitions or routed spaces for Health. One is marked as unchecked if no time is left, or if it
@@ -26,9 +25,9 @@ export async function checkNamesInTime<Setting>(
   settings: readonly Setting[],
   { headingOf, prefetch, check }: NameCheck<Setting>,
 ): Promise<readonly UnmatchedNamesView[]> {
-  const portions = await inParallel(1, inChunks(PORTION_SIZE, settings), async (portion) => {
+  const portions = await inSequence(inChunks(PORTION_SIZE, settings), async (portion) => {
     if (!isTimeUp(clock)) await unlessNewer(prefetch(portion));
-    return inParallel(MAX_CONCURRENT, portion, async (setting) => {
+    return inParallelUpTo(MANY_AT_ONCE, portion, async (setting) => {
       const findings = isTimeUp(clock) ? undefined : await unlessNewer(check(setting));
       return { ...headingOf(setting), ...(findings ?? { unmatched: [], isUnchecked: true }) };
     });

@@ -3,7 +3,7 @@ import type { Ports } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
 import { isExternal } from '../../base/shared/brand';
 import { lazily, lazilyFor } from '../../base/shared/lazily';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import { arrivalStatusOf, MAX_SINGLE_MESSAGES, type Notification } from '../../messaging/core/model';
 import { isPropertyLate } from '../../messaging/core/next-action';
 import type { Notifier } from '../../messaging/core/notifier';
@@ -61,8 +61,6 @@ export const canSendToSlack = ({ missingPost }: ReplayCheck, withUnconfirmed = f
 export const isUndelivered = (row: Notification): boolean =>
   row.recipient !== undefined && row.kind !== 'digest' && row.kind !== 'list' && arrivalStatusOf(row) === 'dead';
 
-const MAX_CONCURRENT = 8;
-
 /**
  * Hands failed rows back to delivery. If two replays race, only one can write a row. The sweep recovers a lost task.
  */
@@ -84,7 +82,7 @@ export function createReplay({
       return (await loadWebhooksOnce()).some(({ id }) => id === webhookId) ? undefined : 'webhook-deleted';
     }
 
-    return inParallel(MAX_CONCURRENT, await notifications.loadAll([...new Set(keys)]), async (row) => {
+    return inParallelUpTo(MANY_AT_ONCE, await notifications.loadAll([...new Set(keys)]), async (row) => {
       const mayBeResent = row.progress.status === 'dead' || isMissingInSlack(row);
       const snapshot = mayBeResent ? await loadSnapshotOnce(row.record) : undefined;
       const missingPost = missingPostOf(row, snapshot);
@@ -123,7 +121,7 @@ export function createReplay({
   }
 
   async function requeue(missed: readonly ReplayCheck[], mark: typeof markReplayed, by: AccountId): Promise<number> {
-    const written = await inParallel(MAX_CONCURRENT, missed, ({ row, on }) => {
+    const written = await inParallelUpTo(MANY_AT_ONCE, missed, ({ row, on }) => {
       const at = clock.now();
       // A reader who would get many messages at once gets one list instead.
       const toSameReader = missed.filter((checked) => checked.row.recipient === row.recipient);

@@ -4,7 +4,7 @@ import { isTimeUp } from '../../base/ledger/time-left';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { ACCOUNT_ID, type AccountId, toAccountId } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo } from '../../base/shared/parallel';
 import { REPLACEMENT_LIMITS as LIMITS } from '../../base/shared/replacement-limits';
 import { isSameJson } from '../../base/shared/same-json';
 import { call, requestId } from '../call';
@@ -77,7 +77,7 @@ export function createReplacementCalls(
   /** The places that the admin can open, by `keyOf`. */
   async function fetchVisibleNames(places: readonly PlaceRef[]): Promise<ReadonlyMap<string, PlaceName>> {
     if (places.length === 0) return new Map();
-    const found = await inParallel(MAX_CONCURRENT, await loadReplacers(), async ({ kind, findNames }) => {
+    const found = await inParallelUpTo(MAX_CONCURRENT, await loadReplacers(), async ({ kind, findNames }) => {
       const ids = places.filter((place) => place.kind === kind).map((place) => place.id);
       if (ids.length === 0) return [];
       const names = await findNames(ids);
@@ -95,7 +95,7 @@ export function createReplacementCalls(
   /** One text for each place whose effects differ from the preview. If the time runs out, the rest count as shown. */
   async function describeChangedEffects({ person: from, to, places }: StartInput): Promise<readonly string[]> {
     const replacers = await loadReplacers();
-    const changed = await inParallel(MAX_CONCURRENT, places, async (place) => {
+    const changed = await inParallelUpTo(MAX_CONCURRENT, places, async (place) => {
       if (place.effects === undefined || isTimeUp(clock)) return [];
       const replacer = replacers.find(({ kind }) => kind === place.kind);
       const effects = await replacer?.describeEffects?.(place.id, { from, to: place.to ?? to });
@@ -157,7 +157,7 @@ export function createReplacementCalls(
         const unfinished = (await loadReplacers()).filter(
           ({ kind }) => cursors === undefined || cursors[kind] !== undefined,
         );
-        const found = await inParallel(MAX_CONCURRENT, unfinished, async ({ kind, find }) => ({
+        const found = await inParallelUpTo(MAX_CONCURRENT, unfinished, async ({ kind, find }) => ({
           kind,
           ...(await find(person, cursors?.[kind])),
         }));
@@ -181,7 +181,7 @@ export function createReplacementCalls(
         if (refusal !== undefined) return refusal;
         const [visible, allReplacers] = await Promise.all([fetchVisibleNames(places), loadReplacers()]);
         return answered(
-          await inParallel(MAX_CONCURRENT, places, async (place): Promise<PlaceCheck> => {
+          await inParallelUpTo(MAX_CONCURRENT, places, async (place): Promise<PlaceCheck> => {
             if (!visible.has(keyOf(place))) return { obstacle: 'gone' };
             const replacer = allReplacers.find(({ kind }) => kind === place.kind);
             return replacer?.check(place.id, { from: person, to }) ?? { obstacle: 'gone' };

@@ -5,7 +5,7 @@ import { NotConnectedError, PermanentError } from '../../base/shared/errors';
 import { CONNECT_CONFLUENCE } from '../../base/shared/known-states';
 import { lazilyFor } from '../../base/shared/lazily';
 import { isSameName } from '../../base/shared/names';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { Delivery } from '../../messaging/core/delivery';
@@ -71,7 +71,6 @@ export type References = {
   listChannelsTurnedOn(deliveries: readonly (Delivery | undefined)[]): Promise<readonly string[]>;
 };
 
-const MAX_CONCURRENT = 10;
 /** Matches a custom field ID that is a whole JSON string, with or without `field:`. These IDs differ between sites. */
 const CUSTOM_FIELD = /(?<="(?:field:)?)customfield_\d+(?=")/g;
 /** Matches the code that replaced a closed account's ID. */
@@ -207,11 +206,11 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: Pick<SiteI
       notes.push(...(warnings ?? []));
     },
     groups: (groups) =>
-      inParallel(MAX_CONCURRENT, groups, async (group) => matchByName('group', group, await findGroups(group.name))),
+      inParallelUpTo(MANY_AT_ONCE, groups, async (group) => matchByName('group', group, await findGroups(group.name))),
     role: async (role, project) => matchByName('role', role, await fetchRoles(project)),
 
     async findAbsentSpaces(projects, spaces) {
-      const inJira = await inParallel(MAX_CONCURRENT, projects, (key) => jira.fetchProject(key));
+      const inJira = await inParallelUpTo(MANY_AT_ONCE, projects, (key) => jira.fetchProject(key));
       const inConfluence = spaces.length === 0 ? [] : await fetchConfluenceSpaces(spaces);
       return [
         ...projects.filter((_, index) => inJira[index] === undefined),

@@ -1,5 +1,5 @@
 import type { Ports } from '../../base/ports';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import { createPolledAccess } from '../../site/subjects/access/polled-access';
 import type { Subject } from '../../site/subjects/core/model';
@@ -15,8 +15,6 @@ export type TokenVisibility = {
 
 type Deps = Pick<Ports, 'store' | 'clock'> & { access: Pick<SubjectAccess, 'fetchAccess'> };
 
-const MAX_CONCURRENT = 8;
-
 export function createVisibility({ store, clock, access }: Deps): TokenVisibility {
   const checkNow: TokenVisibility['checkNow'] = async ({ createdBy }, subject) =>
     (await access.fetchAccess(subject, createdBy)) === 'yes';
@@ -26,7 +24,7 @@ export function createVisibility({ store, clock, access }: Deps): TokenVisibilit
     checkWithCache(
       token.createdBy,
       subjects.map((subject) => ({ subject })),
-      (uncached) => inParallel(MAX_CONCURRENT, uncached, (subject) => checkNow(token, subject)),
+      (uncached) => inParallelUpTo(MANY_AT_ONCE, uncached, (subject) => checkNow(token, subject)),
     );
 
   return { checkNow, checkCached };

@@ -27,8 +27,6 @@ export type Publication = {
 /** Stores one notification per event and webhook. Running it twice creates no duplicates. */
 export type Publish = (publication: Publication) => Promise<void>;
 
-const MAX_CONCURRENT = 4;
-
 export function createPublisher(ports: Pick<Ports, 'store' | 'clock' | 'queue' | 'log'>): Publish {
   const { store, clock, log } = ports;
   const webhooks = lazily(() => loadWebhooks(store));
@@ -41,7 +39,7 @@ export function createPublisher(ports: Pick<Ports, 'store' | 'clock' | 'queue' |
         .map((entry) => toRow(webhook, publication, entry, clock.now())),
     );
     if (rows.length === 0) return;
-    await inParallel(MAX_CONCURRENT, rows, createNotificationStore(store).ensure);
+    await inParallel(rows, createNotificationStore(store).ensure);
     // Queue the task that sends the events. They are already stored, so if this fails, the sweep finds them.
     try {
       await createAlarm(ports, webhooksTask, 'webhooks').soon([]);

@@ -3,7 +3,7 @@ import { createLease } from '../../base/ledger/lease';
 import type { Host } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { ConflictError, describeError, TransientError } from '../../base/shared/errors';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallel, inParallelUpTo } from '../../base/shared/parallel';
 import { NEVER } from '../../base/time/instant';
 import type { Notification } from '../../messaging/core/model';
 import { suppress } from '../../messaging/core/progress';
@@ -33,7 +33,6 @@ const POSTS_PER_RUN = 50;
 /** No new delivery starts after this long, so that the last one finishes before the lease expires. */
 const START_WINDOW_MS = 12_000;
 const DISCARD_PAUSE_SECONDS = 10;
-const MAX_CONCURRENT = 4;
 
 /**
  * Sends the waiting events. Webhooks are served in parallel, and each webhook's events are sent one at a time. This
@@ -48,7 +47,7 @@ export function createSender(ports: Host, parts: Parts): WebhookSender {
   async function run(ids: readonly string[] = []): Promise<void> {
     const webhooks = await loadWebhooks(store);
     const postsPerWebhook = Math.floor(POSTS_PER_RUN / webhooks.length);
-    const dueAts = await inParallel(webhooks.length, webhooks, (webhook) =>
+    const dueAts = await inParallelUpTo(webhooks.length, webhooks, (webhook) =>
       sendOrLeaveToSweep(webhook, postsPerWebhook),
     );
     // Queue the next run for the webhook that is due first.
@@ -60,7 +59,7 @@ export function createSender(ports: Host, parts: Parts): WebhookSender {
   /** Drops one page of a deleted webhook's events, and queues another task if there are more. */
   async function discardEvents(id: string): Promise<void> {
     const outbox = await loadWebhookOutbox(store, id);
-    await inParallel(MAX_CONCURRENT, outbox.rows, (row) => notifications.replace(suppress(row, 'webhook-deleted')));
+    await inParallel(outbox.rows, (row) => notifications.replace(suppress(row, 'webhook-deleted')));
     if (outbox.isCut)
       await ports.queue.push('commands', webhooksTask.of({ type: 'webhooks', ids: [id] }), DISCARD_PAUSE_SECONDS);
   }
@@ -84,9 +83,7 @@ export function createSender(ports: Host, parts: Parts): WebhookSender {
     if (clock.now() < pausedUntil) return pausedUntil;
     const outbox = await loadWebhookOutbox(store, webhook.id);
     const overdue = outbox.rows.filter((row) => isOverdue(row, clock.now()));
-    await inParallel(MAX_CONCURRENT, overdue, (row) =>
-      notifications.replace(markFailed(row, 'webhook-gave-up', clock.now())),
-    );
+    await inParallel(overdue, (row) => notifications.replace(markFailed(row, 'webhook-gave-up', clock.now())));
 
     // Events stay in the outbox while an admin has paused the webhook, or its owner is no longer an admin.
     const isHeld = webhook.isPaused || webhook.stoppedAt !== undefined;

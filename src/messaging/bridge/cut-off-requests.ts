@@ -42,7 +42,6 @@ const PAUSE_SECONDS = 20;
 const PER_COUNT: Limits = { read: 3_000, found: Number.POSITIVE_INFINITY };
 /** By then, the workspace has been removed or marked, and the index has the last messages that it accepted. */
 const FIRST_DELAY_SECONDS = 30;
-const MAX_CONCURRENT = 4;
 
 /** Call this before the workspace is removed or marked, so that no crash comes in between. If it stays, nothing happens. */
 export const queueAskingAgain = (deps: CutOffDeps, team: SlackTeamId): Promise<void> =>
@@ -65,7 +64,7 @@ export function askAgain(deps: CutOffDeps, step: Step): Promise<void> {
     if (connection !== undefined && isUsable(connection)) return undefined;
 
     const { keys, next } = await findOpenRequests(deps, step, PER_STEP);
-    const results = await inParallel(MAX_CONCURRENT, keys, (key) => strand(deps, team, key));
+    const results = await inParallel(keys, (key) => strand(deps, team, key));
     // These rows are due now, so the sweep covers a lost task.
     const tasks = toDeliveryTasks(results.filter((result) => typeof result === 'object'));
     await deps.queue.pushAll(

@@ -31,7 +31,6 @@ const MAX_ROWS_READ = 300;
 const MAX_UPDATES_FOUND = 100;
 /** The pause between those tasks keeps thousands of late updates from using up the per-minute limits. */
 const PAUSE_SECONDS = 30;
-const MAX_CONCURRENT = 4;
 
 /** Queues one task if all late updates fit into one page of results, and otherwise starts a search. */
 export async function queueLateUpdates({ store, queue }: LateUpdateDeps, team: SlackTeamId): Promise<void> {
@@ -84,7 +83,7 @@ export async function resumeUpdates(
   team: SlackTeamId,
   keys: readonly string[],
 ): Promise<void> {
-  const resumed = await inParallel(MAX_CONCURRENT, keys, async (key) => {
+  const resumed = await inParallel(keys, async (key) => {
     const row = await notifications.load(key);
     if (row === undefined || !isLateIn(team, row)) return [];
     await noteStale(row);

@@ -7,7 +7,6 @@ import { type InboxCandidate, type InboxEntries, type InboxLoader, mostUrgentFir
 
 type Engine = { inbox(account: AccountId): Promise<InboxEntries> };
 
-const MAX_CONCURRENT = 4;
 /** Items dropped for lack of access make room for others, which are checked in another round. */
 const ROUNDS = 3;
 
@@ -41,9 +40,7 @@ export function createInboxLoader(engines: readonly Engine[], access: Pick<Subje
     round = 1,
   ): Promise<readonly T[]> {
     if (count === 0 || round > ROUNDS) return candidates.map(withHiddenSubject);
-    const checked = await inParallel(MAX_CONCURRENT, candidates.slice(0, count), (candidate) =>
-      revealOrDrop(account, candidate),
-    );
+    const checked = await inParallel(candidates.slice(0, count), (candidate) => revealOrDrop(account, candidate));
     const listed = checked.flat();
     const rest = await revealFirst(account, candidates.slice(count), count - listed.length, round + 1);
     return [...listed, ...rest];

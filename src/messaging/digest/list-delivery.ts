@@ -3,7 +3,7 @@ import type { RetryDecision } from '../../base/ledger/judge';
 import type { Log, Wait } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { describeError, UnavailableError } from '../../base/shared/errors';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo } from '../../base/shared/parallel';
 import { err, type Result } from '../../base/shared/result';
 import { UnansweredMailError } from '../../clients/mail/mail-api';
 import type { SlackMessageRef } from '../../clients/slack/client';
@@ -81,7 +81,7 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
     }
     const record = `${LIST_PREFIX}${hashOf([clock.now(), ...members.map(({ row }) => row.key)])}`;
     const listedIn = route === 'post' ? listKeyOf(record) : undefined;
-    const claimed = (await inParallel(ROWS_AT_ONCE, members, (member) => claim(member, route, listedIn))).flat();
+    const claimed = (await inParallelUpTo(ROWS_AT_ONCE, members, (member) => claim(member, route, listedIn))).flat();
     // If too few rows could be claimed, as when some became obsolete, giving up releases them to go singly.
     if (countLines(claimed) <= MAX_SINGLE_MESSAGES)
       return storeFailure(claimed, { type: 'give-up', reason: 'too-few' });
@@ -92,7 +92,7 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
     // If this fails, the rows must still be stored as sent. The first click then finds the list.
     if (listedIn && posted) await listRows.markPosted(listedIn, posted).catch(warnAbout(listedIn));
     const size = countLines(claimed);
-    const stored = await inParallel(ROWS_AT_ONCE, claimed, (member) => storeSent(member, sent.value, size));
+    const stored = await inParallelUpTo(ROWS_AT_ONCE, claimed, (member) => storeSent(member, sent.value, size));
     await queueDelivery(stored.flatMap(({ toSync }) => toSync ?? []));
     return { toEmail: stored.flatMap(({ copies }) => copies) };
   }
@@ -158,7 +158,7 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
   }
 
   async function storeFailure(members: readonly ListMember[], failure: Failure): Promise<RouteResult> {
-    const stored = await inParallel(ROWS_AT_ONCE, members, async (member) => {
+    const stored = await inParallelUpTo(ROWS_AT_ONCE, members, async (member) => {
       const row = await storeOutcome(member, (latest) => afterFailure(latest, failure, clock.now()));
       return row === undefined ? [] : [{ ...member, row }];
     });

@@ -1,6 +1,6 @@
 import { causedBy } from '../../base/ledger/tracing';
 import type { Clock } from '../../base/ports';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo } from '../../base/shared/parallel';
 import type { Message } from '../../clients/slack/client';
 import type { Directory } from '../../site/people/directory';
 import { activityOf } from '../blocks/click-progress';
@@ -46,7 +46,7 @@ export async function loadLines(
   const allLines = linesOf(members);
   const keysInFirstPost = new Set(allLines.slice(0, MAX_LINES).map(([key]) => key));
   const rows = await deps.notifications.loadAll(shownLines(allLines).map(([key]) => key));
-  const lines = await inParallel(ROWS_AT_ONCE, rows, async (row) => {
+  const lines = await inParallelUpTo(ROWS_AT_ONCE, rows, async (row) => {
     const snapshot = await deps.loadSnapshot(row.record);
     // A row stops hiding its subject before the list is redrawn, and its reader may lose access again in between.
     const wasHidden = row.revealedAt !== undefined;
@@ -98,7 +98,7 @@ export async function drawList(
   const { shared, noteOf, isMarked } = sortFacts(entries, { at: clock.now(), timeZone: context.timeZone });
   const opening = listOpening(stored, { entries, left: openCount, isAboutPages, shared });
 
-  const drawn = await inParallel(ROWS_AT_ONCE, lines, async (line): Promise<readonly DrawnLine[]> => {
+  const drawn = await inParallelUpTo(ROWS_AT_ONCE, lines, async (line): Promise<readonly DrawnLine[]> => {
     const { row, snapshot } = line;
     const content = await snapshot.texts.line?.({ ...context, row }, behavior);
     const entry = visibleEntryOf(line);

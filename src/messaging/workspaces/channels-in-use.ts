@@ -21,8 +21,6 @@ type Deps = {
   listChannelUses: (connection: Connection) => Promise<readonly Omit<ChannelUse, 'usedBy'>[]>;
 };
 
-const MAX_CONCURRENT = 4;
-
 /**
  * Finds channels in use that need an administrator's attention. A bot whose token was revoked leaves its channels: it
  * rejoins public ones, but has to be invited to private ones. A channel may also have been shared with other companies
@@ -53,7 +51,7 @@ export function createChannelCheck({ log, connections, clientOf, listChannelUses
   };
 
   async function checkAndJoinAll(connection: Connection, channels: readonly Channel[]): Promise<Findings> {
-    const verdicts = await inParallel(MAX_CONCURRENT, channels, ({ id }) => checkOne(connection, id));
+    const verdicts = await inParallel(channels, ({ id }) => checkOne(connection, id));
     const usable = verdicts.flatMap((verdict) => (verdict.ok ? [verdict.channel] : []));
     const shared = usable.filter(({ isShared }) => isShared === true).map(({ id, name }) => ({ id, name }));
     return {

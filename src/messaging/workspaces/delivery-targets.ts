@@ -1,7 +1,7 @@
 import type { AccountId } from '../../base/shared/brand';
 import { PermanentError } from '../../base/shared/errors';
 import { MUST_BE_CONFIRMED } from '../../base/shared/known-states';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallel, inSequence } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { SlackClient } from '../../clients/slack/client';
 import { remedyFor } from '../../clients/slack/remedies';
@@ -38,8 +38,6 @@ export type ConfirmedWorkspace = Pick<Connection, 'team' | 'name'> & {
   readonly isDefault: boolean;
   readonly channels: readonly (Channel & { readonly kind: 'public' | 'private'; readonly isDefault: boolean })[];
 };
-
-const MAX_CONCURRENT = 4;
 
 /** Checks whether requests can be sent to a definition's destination. Throws if Slack does not respond. */
 export function createDeliveryTargets({ connections, clientOf }: Deps) {
@@ -126,7 +124,7 @@ export function createDeliveryTargets({ connections, clientOf }: Deps) {
   /** The usable workspaces, each with the channels that an administrator has confirmed and that Baton can post in. */
   async function listConfirmed(): Promise<readonly ConfirmedWorkspace[]> {
     const { connections: workspaces } = await connections.all();
-    return inParallel(1, workspaces.filter(isUsable), async (connection) => {
+    return inSequence(workspaces.filter(isUsable), async (connection) => {
       const { team, name } = connection;
       const channels = await fetchConfirmedChannels(connection);
       return { team, name, isDefault: connection === defaultConnectionOf(workspaces), channels };
@@ -137,7 +135,7 @@ export function createDeliveryTargets({ connections, clientOf }: Deps) {
     const { defaultChannel, titleChannels } = connection;
     // The list of confirmed channels exists only after the workspace's first channel check.
     const candidates = titleChannels ?? (defaultChannel ? [defaultChannel] : []);
-    const channels = await inParallel(MAX_CONCURRENT, candidates, async ({ id }) => {
+    const channels = await inParallel(candidates, async ({ id }) => {
       if (!mayReadTitles(connection, id)) return [];
       const verdict = await runCheck(checkChannel, connection, id);
       if (!verdict.ok || isUnconfirmed(connection, verdict.channel)) return [];

@@ -1,7 +1,7 @@
 import { type AccountId, type SlackTeamId, toSlackUserId } from '../../base/shared/brand';
 import { PermanentError, TransientError } from '../../base/shared/errors';
 import { isSameName } from '../../base/shared/names';
-import { inParallel } from '../../base/shared/parallel';
+import { inSequence } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { SlackClient } from '../../clients/slack/client';
 import type { SlackPerson, SlackProfileField } from '../../clients/slack/shapes';
@@ -73,7 +73,7 @@ export function createManagers({ connections, clientOf, directory, people }: Dep
 
     /** The profile fields that hold a person, in the workspaces that answer. */
     async fields(): Promise<readonly SlackProfileField[]> {
-      const lists = await inParallel(1, await loadUsableConnections(), (connection) =>
+      const lists = await inSequence(await loadUsableConnections(), (connection) =>
         clientOf(connection).fetchPersonFields().catch(ignoreFailure),
       );
       return lists.flatMap((fields) => fields ?? []);

@@ -1,7 +1,7 @@
 import { type AccountId, emailOf, isExternal, type PersonId } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
 import { lazilyFor } from '../../base/shared/lazily';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo } from '../../base/shared/parallel';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { AccountKinds } from '../../clients/atlassian/jira/people';
 import { addressKeyOf, loadAddressOwner, type OwnerStore } from './address-owners';
@@ -43,7 +43,7 @@ export async function findAccountsByEmails(
   );
   for (const getSearchText of SEARCH_TEXTS) {
     const remaining = wanted.filter(({ address }) => !found.has(address));
-    const results = await inParallel(SEARCHES_AT_ONCE, remaining, async (each) => {
+    const results = await inParallelUpTo(SEARCHES_AT_ONCE, remaining, async (each) => {
       const text = await getSearchText(each);
       return text === undefined || text === '' ? [] : search(text);
     });

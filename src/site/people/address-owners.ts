@@ -4,7 +4,7 @@ import { defineDocument } from '../../base/ledger/define-document';
 import { retryOnConflict } from '../../base/ledger/document';
 import { type Store, WRITES_PER_COMMIT } from '../../base/ports';
 import { type AccountId, toAccountId, toExternalId } from '../../base/shared/brand';
-import { inChunks, inParallel } from '../../base/shared/parallel';
+import { inChunks, inSequence } from '../../base/shared/parallel';
 import { asciiAddress } from './core/addresses';
 import { ERASED, erasedIn } from './erased';
 
@@ -80,7 +80,7 @@ async function trySavingOwners(
       ...document.ref,
       value: { version: document.from(rows).version + 1, data: { v: 1, addressOwner: owner } },
     }));
-  const outcomes = await inParallel(1, inChunks(WRITES_PER_COMMIT, writes), (chunk) => store.commit(chunk));
+  const outcomes = await inSequence(inChunks(WRITES_PER_COMMIT, writes), (chunk) => store.commit(chunk));
   return !outcomes.includes('conflict');
 }
 

@@ -15,8 +15,6 @@ export type Grant = {
 
 type Deps = RefusedCallDeps & { caller?: AccountId; jira: Pick<Jira, 'isOtherAdmin'> };
 
-const MAX_CONCURRENT = 4;
-
 export type OwnerCheck = ReturnType<typeof createOwnerCheck>;
 
 /** Stops the grants of people who are no longer Jira admins. Each of the `sources` lists one kind of grant. */
@@ -42,9 +40,7 @@ export function createOwnerCheck(deps: Deps, sources: readonly (() => Promise<re
     const isDue = ({ isContact, owner }: Grant): boolean => !isContact || (withContacts && owner !== deps.caller);
     const grants = (await listGrants()).filter(isDue);
     const owners = [...new Set(grants.map(({ owner }) => owner))];
-    const isAdmin = new Map(
-      await inParallel(MAX_CONCURRENT, owners, async (owner) => [owner, await isStillAdmin(owner)] as const),
-    );
+    const isAdmin = new Map(await inParallel(owners, async (owner) => [owner, await isStillAdmin(owner)] as const));
     const toSwitch = grants.filter(({ owner, isStopped }) => {
       const isOwnerAdmin = isAdmin.get(owner);
       if (isOwnerAdmin === undefined) return false;

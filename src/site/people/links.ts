@@ -5,7 +5,7 @@ import { keyPart, retryOnConflict, writeNext } from '../../base/ledger/document'
 import type { Clock, EntityWrite, Store, StoreRef } from '../../base/ports';
 import { type AccountId, toAccountId, toSlackTeamId, toSlackUserId } from '../../base/shared/brand';
 import { withoutNewer } from '../../base/shared/newer-rows';
-import { inChunks, inParallel } from '../../base/shared/parallel';
+import { inChunks, inParallel, inParallelUpTo, inSequence } from '../../base/shared/parallel';
 import { readOrThrow } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
 import { aliasesOf, decideLink, isSamePair, type LinkRefusal, slackUserKey } from './core/identity';
@@ -135,7 +135,7 @@ export function createLinks({ store, clock, correlation, forget, scheduleRelink,
   /** Returns one result for each link. No two of them may name the same account or Slack user. */
   async function linkAll(all: readonly WantedLink[]): Promise<readonly LinkResult[]> {
     await scheduleRelink(all.map(({ account }) => account));
-    const results = await inParallel(COMMITS_AT_ONCE, inChunks(LINKS_PER_COMMIT, all), (some) =>
+    const results = await inParallelUpTo(COMMITS_AT_ONCE, inChunks(LINKS_PER_COMMIT, all), (some) =>
       retryOnConflict('link', () => tryToLink(some)),
     );
     return results.flat();
@@ -146,7 +146,7 @@ export function createLinks({ store, clock, correlation, forget, scheduleRelink,
     const workspaces = await knownWorkspaces();
     const keysOf = (wanted: WantedLink) => [accountKey(wanted.account), ...aliasesOf(wanted, workspaces).map(userKey)];
     const values = await store.getMany(some.flatMap(keysOf).map(linkRef));
-    const plans = await inParallel(1, some, (wanted) =>
+    const plans = await inSequence(some, (wanted) =>
       planLink(
         wanted,
         keysOf(wanted).map((key) => parseEnd(key, values.get(key))),
@@ -264,7 +264,6 @@ const auditedLink = ({ team, user, trust }: Link) => ({ team, user, trust });
 /** Longer than an invocation can run, so by then the link has either been written or never will be. */
 const RELINK_DELAY_SECONDS = 30;
 const ACCOUNTS_PER_TASK = 25;
-const TASKS_AT_ONCE = 4;
 
 /**
  * Moves open requests to a person's new Slack user. The task is queued before the link is written, so that a crash
@@ -272,7 +271,7 @@ const TASKS_AT_ONCE = 4;
  */
 export function createRelinkScheduler(ports: KeptTaskPorts) {
   return async function scheduleRelink(accounts: readonly AccountId[]): Promise<void> {
-    await inParallel(TASKS_AT_ONCE, inChunks(ACCOUNTS_PER_TASK, accounts), (relinked) =>
+    await inParallel(inChunks(ACCOUNTS_PER_TASK, accounts), (relinked) =>
       queueKeptTask(ports, relinkedTask.of({ type: 'relinked', relinked }), RELINK_DELAY_SECONDS),
     );
   };

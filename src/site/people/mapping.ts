@@ -1,6 +1,6 @@
 import { type AccountId, type SlackUserId, toAccountId } from '../../base/shared/brand';
 import { isSameName } from '../../base/shared/names';
-import { alongside, inParallel } from '../../base/shared/parallel';
+import { alongside, inParallelUpTo } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { CsvRows } from '../../base/shared/text/csv';
 import { findAccountsByEmails } from './account-search';
@@ -167,7 +167,7 @@ export function createMapping(deps: Deps) {
         return member !== undefined && mismatchOf(member, workspace.team) === undefined;
       });
     const list = wanted.length > MAX_LOOKUPS ? await fetchMemberList(workspace, hasAll) : undefined;
-    return inParallel(MAX_CONCURRENT, wanted, async ({ row, index }) => {
+    return inParallelUpTo(MAX_CONCURRENT, wanted, async ({ row, index }) => {
       const listed = list === undefined ? undefined : memberIn(row, list.byId, list.byEmail);
       const isListConclusive = listed !== undefined || list?.complete === true;
       return { index, member: isListConclusive ? listed : await lookUpMember(workspace, row) };

@@ -3,7 +3,7 @@ import { createCache } from '../../base/ledger/cache';
 import type { Clock, Store } from '../../base/ports';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
-import { inChunks, inParallel } from '../../base/shared/parallel';
+import { inChunks, inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { AccountKinds } from '../../clients/atlassian/jira/people';
 
@@ -25,7 +25,6 @@ const storedProfile = z.object({
 });
 
 const BATCH_SIZE = 50;
-const MAX_CONCURRENT = 8;
 
 const keyOf = (id: AccountId) => `profile:${id}`;
 
@@ -57,7 +56,7 @@ export function createProfiles({
 
   async function fetchAndCache(ids: readonly AccountId[]): Promise<readonly Profile[]> {
     if (ids.length === 0) return [];
-    const profiles = (await inParallel(MAX_CONCURRENT, inChunks(BATCH_SIZE, ids), jira.fetchProfiles)).flat();
+    const profiles = (await inParallelUpTo(MANY_AT_ONCE, inChunks(BATCH_SIZE, ids), jira.fetchProfiles)).flat();
     await cache.put(profiles.map((profile) => [keyOf(profile.accountId), profile]));
     return profiles;
   }

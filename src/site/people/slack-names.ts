@@ -7,8 +7,6 @@ import type { SearchedWorkspace } from './slack-members';
 
 type Deps = { log: Log; workspaces: () => Promise<readonly Pick<SearchedWorkspace, 'team' | 'listUsers'>[]> };
 
-const MAX_CONCURRENT = 4;
-
 /**
  * Fetches display names to show in a list, keyed by workspace and user. Reads only one page per workspace, so some
  * names are missing in large workspaces.
@@ -30,7 +28,7 @@ export function createSlackNames({ log, workspaces }: Deps) {
 
   return async (teams: ReadonlySet<SlackTeamId>): Promise<ReadonlyMap<string, string>> => {
     const wanted = (await workspaces()).filter(({ team }) => teams.has(team));
-    return new Map((await inParallel(MAX_CONCURRENT, wanted, fetchNames)).flat());
+    return new Map((await inParallel(wanted, fetchNames)).flat());
   };
 }
 

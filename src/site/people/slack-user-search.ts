@@ -3,7 +3,7 @@ import { keyPart } from '../../base/ledger/document';
 import type { Clock, Log, Store } from '../../base/ports';
 import type { AccountId, Instant, SlackTeamId, SlackUserId } from '../../base/shared/brand';
 import { describeError, PermanentError, TransientError } from '../../base/shared/errors';
-import { inParallel } from '../../base/shared/parallel';
+import { inParallelUpTo, inSequence, MANY_AT_ONCE } from '../../base/shared/parallel';
 import { mismatchOf, slackUserKey, unlessLinkedElsewhere } from './core/identity';
 import type { SlackLookup, SlackMember, SlackPair } from './core/model';
 import type { Links } from './links';
@@ -16,7 +16,6 @@ type UserLookups = ReadonlyMap<string, SlackLookup | undefined>;
 
 /** The number of individual lookups that Slack allows per minute. */
 export const MAX_LOOKUPS = 50;
-const LOOKUPS_AT_ONCE = 10;
 const DEACTIVATED: SlackLookup = { type: 'none', reason: 'slack-deactivated' };
 
 type Deps = { store: Pick<Store, 'getMany' | 'setMany'>; clock: Clock; log: Log; links: Pick<Links, 'loadByUsers'> };
@@ -43,7 +42,7 @@ export function createSlackUserSearch({ store, clock, log, links }: Deps) {
    * results are keyed by `slackUserKey`.
    */
   async function findById(workspaces: readonly SearchedWorkspace[], pairs: readonly SlackPair[]): Promise<UserLookups> {
-    const found = await inParallel(1, workspaces, async (workspace) => {
+    const found = await inSequence(workspaces, async (workspace) => {
       const users = new Set(pairs.filter(({ team }) => team === workspace.team).map(({ user }) => user));
       return findUsersIn(workspace, [...users]);
     });
@@ -52,7 +51,7 @@ export function createSlackUserSearch({ store, clock, log, links }: Deps) {
 
   async function findUsersIn(workspace: SearchedWorkspace, users: readonly SlackUserId[]) {
     const list = await fetchListWith(workspace, users);
-    return inParallel(LOOKUPS_AT_ONCE, users, async (user): Promise<[string, SlackLookup | undefined]> => {
+    return inParallelUpTo(MANY_AT_ONCE, users, async (user): Promise<[string, SlackLookup | undefined]> => {
       const pair = { team: workspace.team, user };
       const key = slackUserKey(pair);
       if (list !== undefined && 'failure' in list) return [key, list.failure];
@@ -141,7 +140,7 @@ export function createSlackUserSearch({ store, clock, log, links }: Deps) {
   }
 
   async function lookUpEach(workspace: SearchedWorkspace, wanted: readonly Lookup[]): Promise<SlackLookups> {
-    const found = await inParallel(LOOKUPS_AT_ONCE, wanted, async ({ accountId, email }) => {
+    const found = await inParallelUpTo(MANY_AT_ONCE, wanted, async ({ accountId, email }) => {
       try {
         return [accountId, toLookup(await workspace.fetchUserByEmail(email), workspace)] as const;
       } catch (error) {

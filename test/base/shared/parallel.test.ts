@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { inChunks, inParallel } from '../../../src/base/shared/parallel';
+import { inChunks, inParallelUpTo } from '../../../src/base/shared/parallel';
 
 const turns = async (count: number) => {
   for (let turn = 0; turn < count; turn += 1) await Promise.resolve();
@@ -9,7 +9,7 @@ const turns = async (count: number) => {
 it('returns results in the order of the items', async () => {
   const slowFirst = [30, 20, 10, 0];
 
-  expect(await inParallel(4, slowFirst, async (count) => turns(count).then(() => count))).toEqual(slowFirst);
+  expect(await inParallelUpTo(4, slowFirst, async (count) => turns(count).then(() => count))).toEqual(slowFirst);
 });
 
 it.each([
@@ -21,7 +21,7 @@ it.each([
   let running = 0;
   let seen = 0;
 
-  await inParallel(limit, Array.from({ length: count }), async () => {
+  await inParallelUpTo(limit, Array.from({ length: count }), async () => {
     running += 1;
     seen = Math.max(seen, running);
     await turns(3);
@@ -34,7 +34,7 @@ it.each([
 it('waits for running work before it throws the first error', async () => {
   const ended: number[] = [];
 
-  const work = inParallel(2, [0, 1], async (item) => {
+  const work = inParallelUpTo(2, [0, 1], async (item) => {
     if (item === 0) throw new Error('first');
     await turns(20);
     ended.push(item);

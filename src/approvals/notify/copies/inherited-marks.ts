@@ -1,6 +1,6 @@
 import { PermanentError } from '../../../base/shared/errors';
 import { list } from '../../../base/shared/format';
-import { inParallel } from '../../../base/shared/parallel';
+import { inSequence } from '../../../base/shared/parallel';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { SubjectKey, SubjectWithHistory } from '../../../site/subjects/core/model';
 import { writeProperties } from '../../../site/subjects/properties';
@@ -92,10 +92,9 @@ async function inspectLabels(deps: InheritedMarkDeps, { copy, originals }: Copy,
   const ofCopy = alreadyRead ?? (await deps.subjects.readWithHistory(copy));
   if (ofCopy === undefined) throw new PermanentError('subject-gone');
   const baton = await deps.jira.fetchOwnAccount();
-  const inherited = await inParallel(1, candidates, async ({ subject, entry, stored, names }) => {
+  const inherited = await inSequence(candidates, async ({ subject, entry, stored, names }) => {
     const ofOriginal = await deps.subjects.readWithHistory(subject);
-    const records = await inParallel(
-      1,
+    const records = await inSequence(
       names,
       async (name) => entry.labels?.find((label) => label.name === name) ?? inferRecord(deps, stored, name),
     );

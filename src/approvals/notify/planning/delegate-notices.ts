@@ -1,4 +1,4 @@
-import { inParallel } from '../../../base/shared/parallel';
+import { inParallel, inSequence } from '../../../base/shared/parallel';
 import type { PlannedNotification } from '../../../messaging/core/model';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
 import type { Delegations } from '../../../site/people/delegations';
@@ -6,8 +6,6 @@ import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
 import { addressIgnoredKey, eventNoticeKey } from '../keys';
 import type { NumberedEvent } from './plan';
-
-const MAX_CONCURRENT = 4;
 
 /** Tells a person that an admin has named a delegate for them, the first time that this delegate can decide. */
 export async function claimDelegateNotices(
@@ -24,7 +22,7 @@ export async function claimDelegateNotices(
     });
   });
   // One at a time, because two events can compete for the same claim.
-  const notices = await inParallel(1, candidates, async ({ namedByAdmin, ...row }): Promise<PlannedNotification[]> => {
+  const notices = await inSequence(candidates, async ({ namedByAdmin, ...row }): Promise<PlannedNotification[]> => {
     const isFirst = await delegations.claimDelegateNotice(row.recipient, `${id}#${row.sequence}`, namedByAdmin);
     return isFirst ? [eventNoticeKey('delegate-named', row)] : [];
   });
@@ -45,13 +43,9 @@ export async function claimAddressNotices(
     event.type === 'step.staffed' ? (steps[event.step]?.approvers ?? []) : [],
   );
   const recipients = new Set(approvers.filter((approver) => approver.addressIgnored).map((approver) => approver.id));
-  const notices = await inParallel(
-    MAX_CONCURRENT,
-    [...recipients],
-    async (recipient): Promise<PlannedNotification[]> => {
-      const isFirst = await delegations.claimAddressNotice(recipient, id);
-      return isFirst ? [addressIgnoredKey(recipient)] : [];
-    },
-  );
+  const notices = await inParallel([...recipients], async (recipient): Promise<PlannedNotification[]> => {
+    const isFirst = await delegations.claimAddressNotice(recipient, id);
+    return isFirst ? [addressIgnoredKey(recipient)] : [];
+  });
   return { ...plan, created: [...plan.created, ...notices.flat()] };
 }

@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { definePinnedDocument } from '../../../base/ledger/define-document';
 import type { DocumentStore } from '../../../base/ledger/document';
 import type { TaskQueue } from '../../../base/ports';
-import { inParallel } from '../../../base/shared/parallel';
+import { inSequence } from '../../../base/shared/parallel';
 import { checkValuesTask } from '../../../features/health/tasks';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
 import type { Vocabulary } from '../../../site/subjects/conditions/vocabulary';
@@ -29,7 +29,7 @@ export async function claimUncheckedNotices(
   const unchecked = events.flatMap(({ event }) =>
     event.type === 'step.unchecked' && !isAboutEmpty(event) ? [event] : [],
   );
-  const notices = await inParallel(1, unchecked, async ({ step, part, because }) => {
+  const notices = await inSequence(unchecked, async ({ step, part, because }) => {
     const { data: first } = await definePinnedDocument({
       entity: 'subject',
       key: `definitions:unchecked:${definition.id}:${definition.version}:${part}`,

@@ -3,7 +3,7 @@ import { createLease } from '../../../base/ledger/lease';
 import type { Ports } from '../../../base/ports';
 import { type AccountId, toApprovalId } from '../../../base/shared/brand';
 import { ConflictError, PermanentError, TransientError } from '../../../base/shared/errors';
-import { inParallel } from '../../../base/shared/parallel';
+import { inSequence } from '../../../base/shared/parallel';
 import type { ActionReview } from '../../../messaging/core/failures/failed-writes';
 import { throwIfRestricted } from '../../../messaging/delivery/sending/subject-surface';
 import type { DeliveryContext, Surfaces } from '../../../messaging/delivery/sending/surfaces';
@@ -81,7 +81,7 @@ export function withLabels<S extends Pick<Surfaces, 'effect' | 'property'>>(surf
     if (context.row.topic !== LABELS) return surface.property(context);
     const approval = await load(context.row.record);
     const names = labelsOfSeries(approval, [approval, ...(await loadOtherApprovals(approval))]);
-    await inParallel(1, names, (name) => withLeasedLabel(approval, name, syncLabel, context));
+    await inSequence(names, (name) => withLeasedLabel(approval, name, syncLabel, context));
   };
 
   async function load(record: string): Promise<Approval> {
@@ -127,11 +127,7 @@ export async function loadAddedLabels(
   const { labels, approvals } = await createSubjectIndex(deps).load(approval.subject);
   const infer = async (name: string) =>
     inferRecord(deps, await createApprovalQueries(deps.store).loadMany(approvals), name);
-  const records = await inParallel(
-    1,
-    names,
-    async (name) => labels?.find((label) => label.name === name) ?? infer(name),
-  );
+  const records = await inSequence(names, async (name) => labels?.find((label) => label.name === name) ?? infer(name));
   return records.filter(mayBeAdded).map(({ name }) => name);
 }
 
@@ -154,7 +150,7 @@ export async function removeUnfoundedLabels(
     ([name]) => wantedState(name, onSubject, deps.clock.now()) === 'removed',
   );
   // `wanted` is checked again under the lease, because a verdict may have changed in the meantime.
-  const written = await inParallel(1, unfounded, ([name, approval]) =>
+  const written = await inSequence(unfounded, ([name, approval]) =>
     withLeasedLabel(approval, name, async (label) => (label.wanted === 'removed' ? syncLabel(label) : label.recorded)),
   );
   return written.includes(true);
@@ -163,7 +159,7 @@ export async function removeUnfoundedLabels(
 /** Puts back those of the approval's labels that Baton has removed, if its verdict holds. Returns whether there were any. */
 export async function restoreLabels(deps: LabelDeps, approval: Approval): Promise<boolean> {
   const withLeasedLabel = createLabelLease(deps);
-  const written = await inParallel(1, [...labelsOf(approval).keys()], (name) =>
+  const written = await inSequence([...labelsOf(approval).keys()], (name) =>
     withLeasedLabel(approval, name, async (label) => (label.wanted === 'added' ? syncLabel(label) : label.recorded)),
   );
   return written.includes(true);
@@ -240,7 +236,7 @@ export async function inferRecord(
   stored: readonly StoredApproval[],
   name: string,
 ): Promise<LabelRecord> {
-  const results = await inParallel(1, stored, (approval) => loadActionResult(deps, approval, name));
+  const results = await inSequence(stored, (approval) => loadActionResult(deps, approval, name));
   const approvalsWith = (result: LabelActionResult) =>
     stored.filter((_, index) => results[index] === result).map(({ state }) => state);
   const followVerdict = (approvals: readonly Approval[]): boolean =>

@@ -5,7 +5,7 @@ import type { AccountId, ApprovalId, PersonId } from '../../../base/shared/brand
 import { describeError, OutOfTimeError, PausedError } from '../../../base/shared/errors';
 import { failureText } from '../../../base/shared/known-states';
 import { lazily } from '../../../base/shared/lazily';
-import { inParallel } from '../../../base/shared/parallel';
+import { inParallelUpTo } from '../../../base/shared/parallel';
 import { MAX_SINGLE_MESSAGES } from '../../../messaging/core/model';
 import { describePause, type ReaderZoneDeps } from '../../../messaging/delivery/reader-zone';
 import type { SubjectAccess } from '../../../site/subjects/access/access';
@@ -151,7 +151,7 @@ export function createBulkActions(deps: BulkDeps, viewer: Viewer, requestId: str
   function runAll(actions: readonly Action[]): Promise<readonly BulkResult[]> {
     const byApproval = new Map(actions.map((action) => [action.approvalId, action]));
     const isBulk = actions.length > MAX_SINGLE_MESSAGES;
-    return inParallel(MAX_CONCURRENT, [...byApproval.values()], (action) => runOrReport({ ...action, isBulk }));
+    return inParallelUpTo(MAX_CONCURRENT, [...byApproval.values()], (action) => runOrReport({ ...action, isBulk }));
   }
 
   return {

@@ -3,7 +3,7 @@ import { isExternal, toAccountId, toPersonId } from '../../../base/shared/brand'
 import { SKIP_CACHE } from '../../../base/shared/durations';
 import { StaleCursorError } from '../../../base/shared/errors';
 import { STALE_CURSOR } from '../../../base/shared/known-states';
-import { inParallel } from '../../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../../base/shared/parallel';
 import { EXPORT_WAITS } from '../../../base/shared/pause';
 import { call } from '../../../features/call';
 import type { ViewerNames } from '../../../site/subjects/access/viewer-names';
@@ -43,7 +43,6 @@ const PAGE_SIZE = 25;
 const EXPORT_SIZE = 95;
 /** Each call checks the viewer's spaces anew, so a long export makes few calls. */
 const LONG_EXPORT_SIZE = 475;
-const MAX_CONCURRENT = 8;
 
 const LONG_REASON = `Shorten the reason to ${MAX_REASON_CHARS} characters.`;
 
@@ -180,7 +179,7 @@ export function createListCalls(deps: Deps) {
       input: rightsInput,
       async run({ spaces }): Promise<Answer<readonly string[]>> {
         const distinct = [...new Map(spaces.map((space) => [spaceRef(space), space]))];
-        const refs = await inParallel(MAX_CONCURRENT, distinct, async ([ref, space]) =>
+        const refs = await inParallelUpTo(MANY_AT_ONCE, distinct, async ([ref, space]) =>
           (await deps.roles.administers(space)) ? [ref] : [],
         );
         return answered(refs.flat());

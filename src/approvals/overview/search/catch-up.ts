@@ -1,6 +1,6 @@
 import type { Log } from '../../../base/ports';
 import { describeError } from '../../../base/shared/errors';
-import { inParallel } from '../../../base/shared/parallel';
+import { inSequence } from '../../../base/shared/parallel';
 import type { Quota } from '../../../clients/atlassian/quota';
 import { fingerprintWithSameScheme } from '../../../site/subjects/content/fingerprint';
 import { type SubjectKey, type SubjectState, subjectRef } from '../../../site/subjects/core/model';
@@ -44,7 +44,7 @@ export function createCatchUp({ log, quota, subjects, loadApprovals, upkeep, mar
     const state = await subjects.read(subject);
     if (state !== undefined) {
       const affected = stored.filter((record) => needsRefresh(record.state, state));
-      await inParallel(1, affected, (record) => upkeep.refresh(record, state));
+      await inSequence(affected, (record) => upkeep.refresh(record, state));
     }
     // Notes go into an approval's `listing`, where the lists read them.
     return marks.update(subject, {

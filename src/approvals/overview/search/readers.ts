@@ -1,5 +1,5 @@
 import { lazilyFor } from '../../../base/shared/lazily';
-import { inParallel } from '../../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../../base/shared/parallel';
 import { asRecord } from '../../../base/shared/parse';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import type { ListedPage } from '../../../clients/atlassian/confluence/lists';
@@ -54,7 +54,6 @@ type ReaderContext = {
   readonly space?: KnownSpace;
 };
 
-const MAX_CONCURRENT = 10;
 const FIELDS = ['summary', 'project', 'security'];
 /** The maximum number of values in a JQL list. */
 const MAX_IN_JQL = 1_000;
@@ -119,8 +118,8 @@ function createJiraReaderAsApp(deps: ReaderDeps, { viewer, spaces, space }: Read
       viewer.accountId,
       items.map(({ subject, level }) => ({ subject, text: `level ${asRecord(level).id}` })),
       (uncached) =>
-        inParallel(
-          MAX_CONCURRENT,
+        inParallelUpTo(
+          MANY_AT_ONCE,
           uncached,
           async ({ key }) => (await unlessDenied('jira', jira.mayView(key, viewer.accountId))) === true,
         ),
@@ -181,7 +180,7 @@ async function filterBySpace(
   subjects: readonly Subject[],
 ): Promise<readonly Subject[]> {
   const keys = [...new Set(subjects.map(({ container }) => container))];
-  const passes = await inParallel(MAX_CONCURRENT, keys, test);
+  const passes = await inParallelUpTo(MANY_AT_ONCE, keys, test);
   return subjects.filter(({ container }) => passes[keys.indexOf(container)]);
 }
 

@@ -1,7 +1,7 @@
 import type { Product } from '../../../base/ports';
 import { NotConnectedError, PermanentError } from '../../../base/shared/errors';
 import { lazily, lazilyFor } from '../../../base/shared/lazily';
-import { inParallel } from '../../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../../base/shared/parallel';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import { findSpace } from '../../../site/subjects/reading/find-space';
@@ -26,7 +26,6 @@ export type KnownSpace = {
 
 /** How many spaces of each product a search returns. */
 const MAX_FOUND = 6;
-const MAX_CONCURRENT = 8;
 
 export const toListedSpace = (space: KnownSpace): ListedSpace => ({
   ref: spaceRef(locationOf(space)),
@@ -71,7 +70,7 @@ export function createViewerSpaces({ jira, confluence }: SpaceDeps, viewer: View
   async function fetchJiraSpaces(wanted: { keys?: string; text?: string }): Promise<readonly KnownSpace[]> {
     const as = viewerProduct === 'jira' ? 'asUser' : 'asApp';
     const projects = (await unlessDenied('jira', jira.listProjects(as, { limit: MAX_FOUND, ...wanted }))) ?? [];
-    const spaces = await inParallel(MAX_CONCURRENT, projects, async (project) =>
+    const spaces = await inParallelUpTo(MANY_AT_ONCE, projects, async (project) =>
       as === 'asUser' || (await mayBrowse(project.key)) ? [{ ...project, product: 'jira' as const }] : [],
     );
     return spaces.flat();

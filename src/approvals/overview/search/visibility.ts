@@ -1,5 +1,5 @@
 import { isTimeUp } from '../../../base/ledger/time-left';
-import { inChunks, inParallel } from '../../../base/shared/parallel';
+import { inChunks, inParallelUpTo, inSequence } from '../../../base/shared/parallel';
 import { confirmByCounts } from '../../../clients/atlassian/counting';
 import { SUBJECT_KINDS, type Subject, subjectRef } from '../../../site/subjects/core/model';
 import type { Viewer } from '../../../site/subjects/viewer';
@@ -85,7 +85,7 @@ export function createVisibility(
   /** Returns each subject as it is now, or undefined if the viewer can't open it. */
   async function read(subjects: readonly Subject[]): Promise<readonly (ViewedSubject | undefined)[]> {
     const unread = distinct(subjects).filter((subject) => !readByRef.has(subjectRef(subject)));
-    await inParallel(SUBJECT_KINDS.length, batchesOf(unread, PER_READ), async ({ kind, batch }) => {
+    await inParallelUpTo(SUBJECT_KINDS.length, batchesOf(unread, PER_READ), async ({ kind, batch }) => {
       const found = await readers[kind].read(batch);
       for (const subject of batch) {
         const live = found.find(({ id }) => id === subject.id);
@@ -98,7 +98,11 @@ export function createVisibility(
 
   /** Like `read`, but a subject that the viewer's search finds isn't read, and keeps its stored key and title. */
   async function confirm(subjects: readonly Subject[]): Promise<readonly (ViewedSubject | undefined)[]> {
-    const found = await inParallel(SUBJECT_KINDS.length, batchesOf(distinctSortedBySpace(subjects)), confirmBySearch);
+    const found = await inParallelUpTo(
+      SUBJECT_KINDS.length,
+      batchesOf(distinctSortedBySpace(subjects)),
+      confirmBySearch,
+    );
     const confirmed = new Set(found.flat().map(subjectRef));
     await read(subjects.filter((subject) => !confirmed.has(subjectRef(subject))));
     return subjects.map((subject) =>
@@ -110,7 +114,7 @@ export function createVisibility(
   async function countShown(groups: readonly (readonly Subject[])[]): Promise<readonly Tally[]> {
     await readUncountable(groups.flat());
     await trySharedSearch(groups);
-    return inParallel(MAX_CONCURRENT, groups, async (group) => {
+    return inParallelUpTo(MAX_CONCURRENT, groups, async (group) => {
       const { count, isComplete } = await countWithRepeats(group);
       return { count, isComplete: isComplete && !group.some((subject) => skippedRefs.has(subjectRef(subject))) };
     });
@@ -121,13 +125,13 @@ export function createVisibility(
     subjects: readonly Subject[],
   ): Promise<{ shown: ReadonlySet<string>; isComplete: boolean }> {
     const all = distinctSortedBySpace(subjects);
-    await inParallel(SUBJECT_KINDS.length, SUBJECT_KINDS, async (kind) => {
+    await inParallelUpTo(SUBJECT_KINDS.length, SUBJECT_KINDS, async (kind) => {
       const ofKind = all.filter((subject) => subject.kind === kind);
       for (const portion of planPortions(ofKind, (subject) => subject)) {
         if (isTimeUp(clock)) return;
         await readUncountable(portion);
         const batches = batchesOf(portion).map(({ batch }) => batch);
-        await narrowDown((await inParallel(MAX_CONCURRENT, batches, countGroup)).flat());
+        await narrowDown((await inParallelUpTo(MAX_CONCURRENT, batches, countGroup)).flat());
       }
     });
     return { shown: new Set(knownShown(all).map(subjectRef)), isComplete: all.every(isVisibilityKnown) };
@@ -207,7 +211,7 @@ export function createVisibility(
     const knownTally = { count: knownShown(subjects).length, isComplete: true };
     return sum([
       knownTally,
-      ...(await inParallel(SUBJECT_KINDS.length, batchesOf(unknownAmong(subjects)), countBySearch)),
+      ...(await inParallelUpTo(SUBJECT_KINDS.length, batchesOf(unknownAmong(subjects)), countBySearch)),
     ]);
   }
 
@@ -237,7 +241,7 @@ export function createVisibility(
       distinct(subjects).filter((subject) => occurrences.get(subjectRef(subject)) === weight),
     );
     await trySharedSearch(groups);
-    const tallies = await inParallel(1, groups, countDistinct);
+    const tallies = await inSequence(groups, countDistinct);
     return sum(tallies.map((tally, index) => ({ ...tally, count: tally.count * (weights[index] ?? 1) })));
   }
 
@@ -253,7 +257,7 @@ export function createVisibility(
     while (mixed.length > 0 && searchCount < MAX_SEARCHES && !isTimeUp(clock)) {
       const next = mixed.splice(0, Math.min(MAX_CONCURRENT, MAX_SEARCHES - searchCount));
       // The halves go first, so that a search that has to stop has settled some groups, instead of none.
-      mixed.unshift(...(await inParallel(MAX_CONCURRENT, next, halve)).flat().flatMap(settleUnlessMixed));
+      mixed.unshift(...(await inParallelUpTo(MAX_CONCURRENT, next, halve)).flat().flatMap(settleUnlessMixed));
     }
   }
 

@@ -1,4 +1,4 @@
-import { inParallel } from '../../../base/shared/parallel';
+import { inSequence } from '../../../base/shared/parallel';
 import type { Vocabulary } from '../../../site/subjects/conditions/vocabulary';
 import { comparisonsIfHolds } from '../../../site/subjects/core/condition';
 import { fieldFacts } from '../../../site/subjects/core/fact-fields';
@@ -51,7 +51,7 @@ export async function restoreDeletedValues(
   state: SubjectState,
 ): Promise<RestoredValues> {
   const values = approval.status === 'approved' ? shownAndWatchedValues(approval) : [];
-  const found = await inParallel(1, values, async (value) => {
+  const found = await inSequence(values, async (value) => {
     const { part, ids = [] } = value;
     const presentIds = state.facts[`id:field:${part}`] ?? [];
     const lostIds = ids.filter((id) => !presentIds.includes(id));

@@ -1,7 +1,7 @@
 import type { AccountId } from '../../../base/shared/brand';
 import { isFormer } from '../../../base/shared/brand';
 import { unlessRefused } from '../../../base/shared/errors';
-import { inParallel } from '../../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../../base/shared/parallel';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import { isFileReplaced } from '../../../site/subjects/core/changes';
 import { currentContent, isOutdatedByEdits } from '../../core/approval';
@@ -38,8 +38,6 @@ export type EditorDeps = WorkItemEditorDeps &
     definitions: Pick<Definitions, 'load'>;
     approverLookup: Pick<ApproverLookup, 'findGone'>;
   };
-
-const MAX_CONCURRENT = 10;
 
 /**
  * Adds those facts to a reading. A "retired" approval needs none, because a newer one has replaced it. A "dormant" one,
@@ -176,6 +174,6 @@ async function findMembers(
   const accounts = ids.filter((id) => !isFormer(id));
   const gone = accounts.length === 0 ? [] : await approverLookup.findGone(accounts, maxAgeMs);
   const active = accounts.filter((id) => !gone.includes(id));
-  const licenses = await inParallel(MAX_CONCURRENT, active, (id) => unlessRefused(confluence.fetchLicense(id)));
+  const licenses = await inParallelUpTo(MANY_AT_ONCE, active, (id) => unlessRefused(confluence.fetchLicense(id)));
   return active.filter((_, index) => licenses[index] === 'member');
 }

@@ -1,7 +1,7 @@
 import type { Store } from '../../../base/ports';
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { unlessRefused } from '../../../base/shared/errors';
-import { inParallel } from '../../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../../base/shared/parallel';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import { withoutErased } from '../../../site/people/core/erasure';
 import { ERASED, erasedIn } from '../../../site/people/erased';
@@ -33,8 +33,6 @@ export type WantedWriters = 'last-author' | 'authors' | 'everyone';
 
 export const NO_WRITERS: Writers = { ids: [], isComplete: true };
 
-const MAX_CONCURRENT = 10;
-
 /** Imported on demand, because it brings the page parser with it. */
 export const fetchVersionChanges = async (
   deps: VersionChangeDeps,
@@ -62,7 +60,7 @@ export async function fetchVersionWriters(
     wanted === 'last-author' ? [] : await fetchSkippedVersions(confluence, subject.id, { knownVersion, latestVersion });
   const versions = [...skipped, { number: latestVersion, author: involved['last-editor'] }];
   const edits = versions.filter(({ number }) => !unchanged.includes(number));
-  const found = await inParallel(MAX_CONCURRENT, edits, async ({ number, author }): Promise<Writers> => {
+  const found = await inParallelUpTo(MANY_AT_ONCE, edits, async ({ number, author }): Promise<Writers> => {
     const authors = author === undefined ? [] : [author];
     if (wanted !== 'everyone') return { ids: authors, isComplete: true };
     const collaborators = await unlessRefused(confluence.fetchPageCollaborators(subject.id, number));

@@ -1,5 +1,5 @@
 import { PermanentError, TransientError } from '../../../base/shared/errors';
-import { inParallel } from '../../../base/shared/parallel';
+import { inSequence } from '../../../base/shared/parallel';
 import { OVERRULED } from '../../../messaging/core/progress';
 import type { DeliveryContext, Surfaces } from '../../../messaging/delivery/sending/surfaces';
 import type { SubjectKey } from '../../../site/subjects/core/model';
@@ -33,7 +33,7 @@ export async function cancelOverruledOrUndone(
     // A waiting click may be an objection, so it is checked first. Its relay then calls this function again.
     return undone.includes(state) && !submitted?.length;
   });
-  await inParallel(1, toCancel, async (stored) => {
+  await inSequence(toCancel, async (stored) => {
     const reason = overruled.includes(stored.state) ? 'overruled' : 'edit-undone';
     await approvals.note(stored, { type: 'cancel', by: { type: 'system' }, reason });
     await approvals.queueRelay(stored.state.id);

@@ -1,4 +1,4 @@
-import { inParallel } from '../../../base/shared/parallel';
+import { inSequence } from '../../../base/shared/parallel';
 import { err, ok } from '../../../base/shared/result';
 import { noteRejectionsElsewhere } from '../../core/deadlines/spread-rejections';
 import type { Approval } from '../../core/model';
@@ -21,7 +21,7 @@ export async function spreadRejections(
     const noted = noteRejectionsElsewhere(approval, all, now);
     return noted.next === approval ? err('unchanged') : ok(noted);
   }
-  await inParallel(1, onSubject, async (current) => {
+  await inSequence(onSubject, async (current) => {
     const cause = { id: `rejections:${current.version}`, correlation };
     const changed = await approvals.records.change(current.id, cause, noteIfNew, { current });
     if (changed?.ok && changed.value.stored.outbox.length > 0) await approvals.queueRelay(current.state.id);

@@ -1,6 +1,6 @@
 import type { Ports } from '../../../base/ports';
 import { describeError, PermanentError, unlessRefused } from '../../../base/shared/errors';
-import { inParallel } from '../../../base/shared/parallel';
+import { inSequence } from '../../../base/shared/parallel';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import { isFailedWrite } from '../../../messaging/core/failures/failed-writes';
 import { detailsOf } from '../../../messaging/core/failures/failure';
@@ -79,12 +79,12 @@ async function correct(deps: Deps, visit: Visit): Promise<void> {
     await findArchivedDefinitions(deps.definitions, approvals),
   );
   const arePropertiesRight = await unlessRefused(
-    inParallel(1, Object.entries(wanted), ([key, value]) => subjects.putProperty(subject, key, value)),
+    inSequence(Object.entries(wanted), ([key, value]) => subjects.putProperty(subject, key, value)),
   );
 
   // Where Baton can't read the properties, it goes by what it last reported.
   const settled = arePropertiesRight ? failed.filter(({ reported }) => reported?.mark === FOR_SEARCHES) : [];
-  await inParallel(1, settled, (row) =>
+  await inSequence(settled, (row) =>
     deps.notifications.replace({ ...row, reported: row.reported && { ...row.reported, mark: undefined } }),
   );
   // Baton's own next try finds the marks right, and resolves its warnings.
@@ -116,7 +116,7 @@ async function compareAsViewer(deps: Deps, viewer: ViewerSubjects, visit: Visit)
   if (visit.stored.length === 0) return [];
   const state = await viewer.read(visit.subject, { skipsPeople: true });
   if (state === undefined) throw new PermanentError('subject-gone');
-  const compared = await inParallel(1, visit.stored, (stored) =>
+  const compared = await inSequence(visit.stored, (stored) =>
     compareWithSubject({ ...deps, subjects: viewer }, stored, state, deps.clock.now()),
   );
   return compared.map(({ approval }) => approval);

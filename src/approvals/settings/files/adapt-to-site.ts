@@ -1,11 +1,9 @@
-import { inParallel } from '../../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../../base/shared/parallel';
 import { mapSources, sourcesIn } from '../../../base/shared/steps/approver-sources';
 import type { References } from '../../../features/site-file/references';
 import type { ApproverSource, DefinitionDraft, Terms } from '../../core/definition';
 import { withToldChannel } from '../../definition/deliveries';
 import { fieldUsageOf } from '../../definition/used-fields';
-
-const MAX_CONCURRENT = 10;
 
 /**
  * Gives a definition from a file this site's fields, groups, roles, and channels, which it finds by their names.
@@ -54,14 +52,14 @@ async function adaptGroupsRolesAndChannels(
   const sources = draft.steps.flatMap((step) => sourcesIn(step).map(({ source }) => source));
   const distinct = new Map(sources.map((source) => [JSON.stringify(source), source]));
   const adapted = new Map(
-    await inParallel(
-      MAX_CONCURRENT,
+    await inParallelUpTo(
+      MANY_AT_ONCE,
       [...distinct],
       async ([key, source]) => [key, await adaptApprovers(source)] as const,
     ),
   );
 
-  const steps = await inParallel(MAX_CONCURRENT, draft.steps, async (step) => ({
+  const steps = await inParallelUpTo(MANY_AT_ONCE, draft.steps, async (step) => ({
     ...mapSources(step, (source) => adapted.get(JSON.stringify(source)) ?? source),
     delivery: step.delivery && (await references.delivery(step.delivery)),
   }));

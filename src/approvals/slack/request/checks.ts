@@ -1,7 +1,7 @@
 import { APP_COMMAND } from '../../../base/app-names';
 import { type AccountId, type Instant, toSlackUserId } from '../../../base/shared/brand';
 import { TransientError } from '../../../base/shared/errors';
-import { inChunks, inParallel } from '../../../base/shared/parallel';
+import { inChunks, inParallelUpTo } from '../../../base/shared/parallel';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { Services } from '../../../features/module';
 import { createSenders } from '../../../messaging/bridge/clicks/senders';
@@ -90,7 +90,7 @@ export async function resolveChosenAccounts(
   for (const chunk of inChunks(MAX_CONCURRENT, users)) {
     if (deps.clock.now() > until) throw new TransientError('lookups-unfinished', { retryAfterMs: 0 });
     const pairs = chunk.map((user) => ({ team, user: toSlackUserId(user) }));
-    results.push(...(await inParallel(MAX_CONCURRENT, pairs, (pair) => resolveChosenAccount(deps, pair))));
+    results.push(...(await inParallelUpTo(MAX_CONCURRENT, pairs, (pair) => resolveChosenAccount(deps, pair))));
     if (results.filter((result) => !result.ok).length >= MAX_PROBLEMS_SHOWN) break;
   }
   const problems = results.flatMap((result) => (result.ok ? [] : [result.error]));

@@ -6,7 +6,7 @@ import { type Instant, toDefinitionId } from '../../../base/shared/brand';
 import { describeError, NotConnectedError, PausedError, TransientError } from '../../../base/shared/errors';
 import { parseJson } from '../../../base/shared/http-answer';
 import { failureText } from '../../../base/shared/known-states';
-import { inParallel } from '../../../base/shared/parallel';
+import { inSequence } from '../../../base/shared/parallel';
 import { err, type Result } from '../../../base/shared/result';
 import { proposedDueDate } from '../../../base/shared/steps/proposed-due-date';
 import { firstKnownZone } from '../../../base/time/instant';
@@ -163,7 +163,7 @@ export function createRequestForm(services: ApprovalServices) {
   ): Promise<readonly DryRunStep[]> {
     const picked = chosenIn(draft).filter(({ users }) => users.length > 0);
     if (picked.length === 0) return [];
-    const chosen = await inParallel(1, picked, async ({ step, users }) => {
+    const chosen = await inSequence(picked, async ({ step, users }) => {
       const found = await resolveChosenAccounts(services, lookup, users);
       return { step, people: found.ok ? found.value : [] };
     });

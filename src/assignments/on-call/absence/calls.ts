@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import type { Ports } from '../../../base/ports';
 import { type Answer, answered, refused } from '../../../base/shared/answer';
 import { type AccountId, toAccountId } from '../../../base/shared/brand';
-import { inParallel } from '../../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../../base/shared/parallel';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { WorkItem } from '../../../clients/atlassian/jira/work-items';
 import { call } from '../../../features/call';
@@ -24,7 +24,6 @@ type Deps = Pick<Ports, 'clock' | 'ids' | 'correlation'> & {
 
 const MAX_LISTED_WORK = 20;
 const MAX_LISTED_IN_ALL = 100;
-const MAX_CONCURRENT = 8;
 
 /** The calls behind My settings that let a person hand over their work and shifts. */
 export function createLeaveCalls({ clock, ids, correlation, jira, changes, goingAway }: Deps) {
@@ -39,7 +38,7 @@ export function createLeaveCalls({ clock, ids, correlation, jira, changes, going
       .sort((a, b) => a.rank - b.rank);
     const wanted = ranked.slice(0, MAX_LISTED_IN_ALL).map(({ id }) => id);
     const visible = await jira.fetchWorkItemsAsUser(wanted, ['summary']);
-    return inParallel(MAX_CONCURRENT, all, (duties) => toView(viewer, duties, visible));
+    return inParallelUpTo(MANY_AT_ONCE, all, (duties) => toView(viewer, duties, visible));
   }
 
   async function toView(viewer: AccountId, duties: LeaveDuties, visible: readonly WorkItem[]): Promise<LeaveView> {

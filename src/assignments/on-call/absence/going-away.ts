@@ -3,7 +3,7 @@ import { isTimeUp } from '../../../base/ledger/time-left';
 import type { Ports } from '../../../base/ports';
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { lazilyFor } from '../../../base/shared/lazily';
-import { inParallel } from '../../../base/shared/parallel';
+import { inParallel, inSequence } from '../../../base/shared/parallel';
 import { err, type Result } from '../../../base/shared/result';
 import { type Absence, longAbsencesIn } from '../../../site/people/core/absence';
 import type { Delegations } from '../../../site/people/delegations';
@@ -70,7 +70,6 @@ export type HandOverCounts = {
 /** How many work items and shifts the message names. */
 export const LISTED_WORK = 10;
 export const LISTED_SHIFTS = 5;
-const MAX_CONCURRENT = 4;
 /** Each work item takes several calls to Jira, and a page waits for all of them. */
 const MAX_HANDED_OVER = 25;
 /** Colleagues see this text in their offer, so it doesn't reveal why the person is unavailable. */
@@ -101,7 +100,7 @@ export function createLeaveHandOver({
     const held = (await queries.loadHeldWork(person)).map(({ state }) => state);
     const unstarted = held.filter((assignment) => canHandOver(assignment, person, allPools));
     const loadRulesOnce = lazilyFor(loadRulesOf);
-    return inParallel(MAX_CONCURRENT, unstarted, async (assignment) => {
+    return inParallel(unstarted, async (assignment) => {
       if (assignment.routing !== undefined) return { assignment, pool: assignment.routing.pool };
       const table = await loadRulesOnce(assignment.item.space);
       return { assignment, pool: table && adoptingPoolOf(assignment, table) };
@@ -119,9 +118,7 @@ export function createLeaveHandOver({
   async function loadDuties(person: AccountId): Promise<readonly LeaveDuties[]> {
     const allPools = await pools.loadAll();
     const unstarted = await loadUnstartedWork(person, allPools);
-    const dutiesByPool = await inParallel(MAX_CONCURRENT, allPools, (pool) =>
-      loadDutiesInPool(person, pool, unstarted),
-    );
+    const dutiesByPool = await inParallel(allPools, (pool) => loadDutiesInPool(person, pool, unstarted));
     return dutiesByPool.flat().filter(({ work, shifts }) => work.length + shifts.length > 0);
   }
 
@@ -135,7 +132,7 @@ export function createLeaveHandOver({
     const absences = await delegations.loadAbsences([person], pool.id);
     const leaves = longAbsencesIn(absences.get(person), clock.now());
     const [nextLeave] = leaves;
-    return inParallel(1, leaves, async (leave) => ({
+    return inSequence(leaves, async (leave) => ({
       pool,
       leave,
       work: leave === nextLeave ? work : [],
@@ -213,7 +210,7 @@ export function createLeaveHandOver({
     /** Offers the person's unstarted work to the pool. They keep each work item until a colleague accepts it. */
     async handOver(person: AccountId, pool: string, cause: CommandId): Promise<HandOverCounts> {
       const work = workIn(pool, await loadUnstartedWork(person, await pools.loadAll()));
-      const results = await inParallel(MAX_CONCURRENT, work.slice(0, MAX_HANDED_OVER), async (assignment) =>
+      const results = await inParallel(work.slice(0, MAX_HANDED_OVER), async (assignment) =>
         isTimeUp(clock) ? 'left' : handOverOne(person, assignment, cause),
       );
       const offered = results.filter((result) => result === 'offered').length;

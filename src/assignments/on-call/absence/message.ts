@@ -9,8 +9,6 @@ import { onCallCatalog } from '../notify/catalog';
 import type { ScheduleContent } from '../notify/words';
 import { type HandOverCounts, type LeaveDuties, LISTED_SHIFTS, LISTED_WORK } from './going-away';
 
-const MAX_CONCURRENT = 4;
-
 export const NO_COVER =
   'No colleague is available for all of these shifts. Ask for single swaps in Jira, under Pools, in On call.';
 
@@ -21,7 +19,7 @@ export async function buildGoingAwayContent(
   { work, shifts, hasCover }: Pick<LeaveDuties, 'work' | 'shifts'> & { readonly hasCover?: boolean },
 ): Promise<ScheduleContent> {
   const subjects = work.slice(0, LISTED_WORK).map(subjectOf);
-  const answers = await inParallel(MAX_CONCURRENT, subjects, (subject) => access.fetchAccess(subject, reader));
+  const answers = await inParallel(subjects, (subject) => access.fetchAccess(subject, reader));
   const listed = subjects.filter((_, index) => answers[index] === 'yes');
   const lines = shifts
     .slice(0, LISTED_SHIFTS)

@@ -2,7 +2,7 @@ import type { Clock } from '../../../base/ports';
 import { type Answer, answered, refused } from '../../../base/shared/answer';
 import type { AccountId } from '../../../base/shared/brand';
 import { isSameName } from '../../../base/shared/names';
-import { inParallel } from '../../../base/shared/parallel';
+import { inSequence } from '../../../base/shared/parallel';
 import { parseOrThrow } from '../../../base/shared/parse';
 import { loadWallClock } from '../../../base/time/wall-clock';
 import { loadZones } from '../../../base/time/zone';
@@ -67,7 +67,7 @@ export function scheduleSection({ clock, pools, personReferences, changes }: Dep
     kind: SCHEDULE,
 
     async items() {
-      const all = await inParallel(1, await personReferences.loadAll(), async ({ pool, schedule }) => {
+      const all = await inSequence(await personReferences.loadAll(), async ({ pool, schedule }) => {
         const value = schedule && (await restrictTo(pool.members, schedule));
         return value === undefined ? [] : [{ name: pool.name, value }];
       });

@@ -1,6 +1,6 @@
 import type { Ports } from '../../../base/ports';
 import { lazilyFor } from '../../../base/shared/lazily';
-import { inChunks, inParallel } from '../../../base/shared/parallel';
+import { inChunks, inParallelUpTo } from '../../../base/shared/parallel';
 import type { SubjectAccess } from '../../../site/subjects/access/access';
 import { createPolledAccess } from '../../../site/subjects/access/polled-access';
 import type { Subject } from '../../../site/subjects/core/model';
@@ -40,10 +40,10 @@ export async function loadMemberViews(
   const checkWithCache = createPolledAccess(deps);
   // This runs for every use, because it also fills the cache for later updates.
   const isVisible = await checkWithCache(reader, cacheItems, (subjects) =>
-    inParallel(MAX_CONCURRENT, subjects, async (subject) => (await fetchAccess(subject)) === 'yes'),
+    inParallelUpTo(MAX_CONCURRENT, subjects, async (subject) => (await fetchAccess(subject)) === 'yes'),
   );
 
-  return inParallel(MAX_CONCURRENT, [...members.entries()], async ([index, { state: assignment }]) => {
+  return inParallelUpTo(MAX_CONCURRENT, [...members.entries()], async ([index, { state: assignment }]) => {
     if (use === 'update' && isVisible[index]) return assignmentView(assignment, 'yes');
     return assignmentView(assignment, await fetchAccess(subjectOf(assignment)));
   });

@@ -4,7 +4,7 @@ import { clickedIn } from '../../../base/ledger/submission';
 import type { Ports } from '../../../base/ports';
 import type { AccountId } from '../../../base/shared/brand';
 import { describeError, UnreadableError } from '../../../base/shared/errors';
-import { inParallel } from '../../../base/shared/parallel';
+import { inParallelUpTo, inSequence } from '../../../base/shared/parallel';
 import { err, ok } from '../../../base/shared/result';
 import type { LateAnswers } from '../../../messaging/bridge/clicks/late-answers';
 import type { ClickOutcome, RefusedClick } from '../../../messaging/bridge/engine';
@@ -92,7 +92,7 @@ export function createMemberClicks(deps: MemberClickDeps) {
     // Each copy carries the number of members that refuse at once, so that the final answer can mention them.
     const refusing = stored.filter(({ id, state }) => refusalOfClick(state, commandFor(id)) !== undefined);
     const leftOut = refusing.length === 0 ? undefined : refusing.length;
-    const outcomes = await inParallel(MAX_AT_ONCE, stored, (current) =>
+    const outcomes = await inParallelUpTo(MAX_AT_ONCE, stored, (current) =>
       submit(current.id, { ...received, by: command.by, command: { ...commandFor(current.id), leftOut } }, { current }),
     );
 
@@ -132,7 +132,7 @@ export function createMemberClicks(deps: MemberClickDeps) {
     if (keys.size === 0) return false;
     const values = await store.getMany([...keys].map((key) => ({ entity: 'assignment', key })));
     const clicked = [...values.values()].flatMap(parseIfReadable).filter(hasSubmissions);
-    await inParallel(1, clicked, forwardClicks);
+    await inSequence(clicked, forwardClicks);
     return clicked.length > 0;
   }
 

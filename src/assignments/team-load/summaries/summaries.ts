@@ -3,7 +3,7 @@ import type { AccountId, Instant } from '../../../base/shared/brand';
 import { DAY_MS, MAX_DELAY_SECONDS } from '../../../base/shared/durations';
 import { PermanentError } from '../../../base/shared/errors';
 import { lazilyFor } from '../../../base/shared/lazily';
-import { inChunks, inParallel } from '../../../base/shared/parallel';
+import { inChunks, inParallelUpTo, MANY_AT_ONCE } from '../../../base/shared/parallel';
 import { type Calendar, loadWorkingTime } from '../../../base/time/calendar';
 import { addDays, dateFormatterFor, mondayOf } from '../../../base/time/dates';
 import type { Quota } from '../../../clients/atlassian/quota';
@@ -57,7 +57,6 @@ const readersOf = (period: PeriodWithStandIns | undefined): readonly AccountId[]
 /** Covers two hourly runs, in case one is lost. Both runs produce the same notification key. */
 const DUE_WINDOW_MS = 2 * 3_600_000;
 const LOOK_BACK_MS = 8 * DAY_MS;
-const POOLS_AT_ONCE = 10;
 /** A summary reads its pool's open work, and most pools begin their day together, so the summaries are spread out. */
 const PAUSE_SECONDS = 20;
 const MAX_TASKS = MAX_DELAY_SECONDS / PAUSE_SECONDS;
@@ -187,7 +186,7 @@ export function createSummaries(deps: Deps): Summaries {
     prepareRelay: async () => relay,
     snapshot: async (id) => snapshotOf(id, await loadPeriod(id)),
     async queueDue() {
-      const periods = await inParallel(POOLS_AT_ONCE, await pools.loadAll(), resolvePeriod);
+      const periods = await inParallelUpTo(MANY_AT_ONCE, await pools.loadAll(), resolvePeriod);
       const due = periods
         .filter((period) => period !== undefined)
         .filter(({ morning }) => clock.now() - morning < DUE_WINDOW_MS)
@@ -247,7 +246,7 @@ async function countUnrouted(deps: UnroutedDeps, pool: string): Promise<Unrouted
   const used = (await deps.pools.list()).find(({ id }) => id === pool)?.spaces ?? [];
   const spaces = (await deps.tables.loadSpaces()).filter((each) => used.includes(each.id) && positionOf(each) === 'on');
   try {
-    const results = await inParallel(MAX_CONCURRENT, spaces.slice(0, MAX_SPACES), (space) =>
+    const results = await inParallelUpTo(MAX_CONCURRENT, spaces.slice(0, MAX_SPACES), (space) =>
       findUnrouted(deps, space, { pool, limit: MAX_COUNTED, isForApp: true }),
     );
     return {

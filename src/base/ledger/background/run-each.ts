@@ -1,6 +1,6 @@
 import type { Log } from '../../ports';
 import { describeError, OutOfTimeError, PausedError } from '../../shared/errors';
-import { inParallel } from '../../shared/parallel';
+import { inParallelUpTo } from '../../shared/parallel';
 import { PER_TASK } from '../sweep';
 
 /**
@@ -13,7 +13,7 @@ export async function runEach<Id extends string>(
   ids: readonly Id[],
   run: (id: Id) => Promise<void>,
 ): Promise<void> {
-  await inParallel(PER_TASK, ids, async (id) => {
+  await inParallelUpTo(PER_TASK, ids, async (id) => {
     try {
       await run(id);
     } catch (error) {

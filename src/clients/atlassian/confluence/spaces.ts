@@ -22,7 +22,6 @@ type SendRequest = (request: ProductRequest) => Promise<unknown>;
 const MAX_SPACE_PAGES = 4;
 /** The keys of one request must fit into its URL. */
 const SPACES_PER_CALL = 50;
-const MAX_CONCURRENT = 4;
 
 export function confluenceSpaces(calls: ProductCalls) {
   /** The key can be an alias, in which case the returned space has a different key. */
@@ -68,7 +67,7 @@ export function confluenceSpaces(calls: ProductCalls) {
 
     /** Like `findSpace`, for many. A space that is found by an alias has a key that wasn't asked for. */
     async findSpaces(by: 'id' | 'key', values: readonly string[]): Promise<readonly Space[]> {
-      const bodies = await inParallel(MAX_CONCURRENT, inChunks(SPACES_PER_CALL, values), (some) =>
+      const bodies = await inParallel(inChunks(SPACES_PER_CALL, values), (some) =>
         calls.asAppIfFound(getConfluence(['spaces'], { [`${by}s`]: some, limit: SPACES_PER_CALL })),
       );
       return bodies.flatMap((body) =>

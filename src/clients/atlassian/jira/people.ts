@@ -99,7 +99,6 @@ const refusesEmails = ({ status, body }: ProductResponse): boolean =>
 const MAX_BULK_ACCOUNTS = 50;
 const MAX_RESULTS = 20;
 const MAX_CHECKED_PROJECTS = 1_000;
-const MAX_CONCURRENT = 4;
 
 export function jiraPeople(calls: ProductCalls) {
   function bulkRequest(path: readonly string[], ids: readonly AccountId[]): ProductRequest {
@@ -146,7 +145,7 @@ export function jiraPeople(calls: ProductCalls) {
         MAX_BULK_ACCOUNTS,
         ids.filter((id) => !isFormer(id)),
       );
-      const bodies = await inParallel(MAX_CONCURRENT, chunks, (chunk) =>
+      const bodies = await inParallel(chunks, (chunk) =>
         calls.asAppUnless(refusesEmails, bulkRequest(['user', 'email', 'bulk'], chunk)),
       );
       if (bodies.includes(undefined)) return undefined;
@@ -240,7 +239,7 @@ export function jiraPeople(calls: ProductCalls) {
 
     /** Those of the projects that the current person administers. */
     async fetchAdministeredProjects(ids: readonly string[]): Promise<readonly string[]> {
-      const bodies = await inParallel(MAX_CONCURRENT, inChunks(MAX_CHECKED_PROJECTS, ids), (chunk) => {
+      const bodies = await inParallel(inChunks(MAX_CHECKED_PROJECTS, ids), (chunk) => {
         const projectPermissions = [{ permissions: ['ADMINISTER_PROJECTS'], projects: chunk.map(Number) }];
         return calls.asUserIfVisible(postJira(['permissions', 'check'], { projectPermissions }));
       });

@@ -25,7 +25,6 @@ const fields = readableEntries(
 
 const TEXT_FIELD = 'com.atlassian.jira.plugin.system.customfieldtypes:textfield';
 const MAX_RESULTS = 50;
-const MAX_CONCURRENT = 4;
 
 type Choice = { readonly id: string; readonly name: string };
 
@@ -76,7 +75,7 @@ export function jiraPickers(calls: ProductCalls) {
     parameter: 'id' | 'keys',
     values: readonly string[],
   ): Promise<readonly (Choice & { readonly key: string })[]> {
-    const pages = await inParallel(MAX_CONCURRENT, inChunks(MAX_RESULTS, values), (some) =>
+    const pages = await inParallel(inChunks(MAX_RESULTS, values), (some) =>
       searchProjects(calls.asApp, { [parameter]: some }),
     );
     return pages.flatMap((body) => readOrThrow(projects, body, 'jira projects').values);

@@ -42,7 +42,6 @@ const statusesByType = readableEntries(z.object({ statuses: readableEntries(stat
 
 /** The maximum number of work items that Jira returns with their fields in one call. */
 const PAGE_SIZE = 100;
-const MAX_CONCURRENT = 4;
 const SLA_FIELD_TYPE = 'com.atlassian.servicedesk:sd-sla-field';
 
 const ROUTING_PERMISSIONS = ['BROWSE_PROJECTS', 'ASSIGN_ISSUES', 'EDIT_ISSUES'] as const;
@@ -123,9 +122,7 @@ export function jiraRouting(calls: ProductCalls) {
       properties?: readonly string[],
     ): Promise<readonly WorkItem[]> {
       const chunks = inChunks(PAGE_SIZE, [...new Set(ids)]);
-      return (
-        await inParallel(MAX_CONCURRENT, chunks, (chunk) => fetchChunk({ issueIdsOrKeys: chunk, fields, properties }))
-      ).flat();
+      return (await inParallel(chunks, (chunk) => fetchChunk({ issueIdsOrKeys: chunk, fields, properties }))).flat();
     },
 
     /** Takes at most 100 ids. Omits work items that the current person may not see. */

@@ -1,6 +1,6 @@
 import type { AccountId } from '../../../base/shared/brand';
 import { PermanentError } from '../../../base/shared/errors';
-import { inParallel } from '../../../base/shared/parallel';
+import { inParallelUpTo } from '../../../base/shared/parallel';
 import type { Services } from '../../module';
 import type { CallKey } from '../core/call-words';
 import { isCutShort, settledCalls } from '../core/merge-calls';
@@ -33,7 +33,7 @@ export async function tryReads(deps: ReadDeps, admin: AccountId): Promise<void> 
   }
 
   const reads = Object.entries(READS) as [CallKey, SiteRead][];
-  const [realtime] = await Promise.all([tryRealtime(deps), inParallel(MAX_CONCURRENT, reads, tryRead)]);
+  const [realtime] = await Promise.all([tryRealtime(deps), inParallelUpTo(MAX_CONCURRENT, reads, tryRead)]);
   recorder.note('realtime', realtime);
 }
 

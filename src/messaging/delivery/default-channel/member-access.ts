@@ -1,6 +1,6 @@
 import type { AccountId, SlackUserId } from '../../../base/shared/brand';
 import { PermanentError, unlessRefused } from '../../../base/shared/errors';
-import { inChunks, inParallel } from '../../../base/shared/parallel';
+import { inChunks, inParallelUpTo } from '../../../base/shared/parallel';
 import { asRecord } from '../../../base/shared/parse';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
@@ -71,7 +71,7 @@ export function createMemberAccess(deps: MemberAccessDeps) {
     }
 
     for (const group of inChunks(CHECKS_AT_ONCE, members)) {
-      const obstacle = (await inParallel(CHECKS_AT_ONCE, group, findObstacle)).find((each) => each !== undefined);
+      const obstacle = (await inParallelUpTo(CHECKS_AT_ONCE, group, findObstacle)).find((each) => each !== undefined);
       if (obstacle !== undefined) return { obstacle, unproven: [] };
     }
     const involved = await fetchReporterAndAssignee(subject);

@@ -11,7 +11,7 @@ import {
 } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import { PermanentError } from '../../../base/shared/errors';
-import { inChunks, inParallel } from '../../../base/shared/parallel';
+import { inChunks, inParallelUpTo } from '../../../base/shared/parallel';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { SlackClient } from '../../../clients/slack/client';
 import { type AccountSearch, findAccountsByEmails } from '../../../site/people/account-search';
@@ -67,7 +67,7 @@ export function createMemberAccounts({ store, clock, jira, people }: MemberAccou
     users: readonly SlackUserId[],
   ): Promise<readonly MemberAccount[]> {
     const groups = inChunks(GROUP_SIZE, users);
-    return (await inParallel(GROUPS_AT_ONCE, groups, (group) => findInGroup(client, team, group))).flat();
+    return (await inParallelUpTo(GROUPS_AT_ONCE, groups, (group) => findInGroup(client, team, group))).flat();
   };
 
   /** All spaces share the result for a day. */
@@ -81,7 +81,7 @@ export function createMemberAccounts({ store, clock, jira, people }: MemberAccou
       .digest('hex');
     const found = await cache.getOrLoad(`channel-members:${hash}`, async () => {
       const fetchMember = (user: SlackUserId): Promise<SlackMember | undefined> => client.fetchUser(user);
-      const members = await inParallel(GROUP_SIZE, users, fetchMember);
+      const members = await inParallelUpTo(GROUP_SIZE, users, fetchMember);
       return { members: await matchAccounts(team, members.filter(isActivePerson)) };
     });
     return found.members;

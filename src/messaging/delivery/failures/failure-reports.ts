@@ -3,7 +3,7 @@ import { keyPart } from '../../../base/ledger/document';
 import type { Clock, Store } from '../../../base/ports';
 import { type AccountId, isExternal, isFormer } from '../../../base/shared/brand';
 import { HOUR_MS } from '../../../base/shared/durations';
-import { inParallel } from '../../../base/shared/parallel';
+import { inSequence } from '../../../base/shared/parallel';
 import { isFailedWrite, nextTryAt } from '../../core/failures/failed-writes';
 import { detailsOf, isMissed, isMissedRequest, mayGetNotices } from '../../core/failures/failure';
 import { awaitsReport, type Notification, type PlannedNotification } from '../../core/model';
@@ -48,7 +48,7 @@ export async function planFailureReports(
   const marked = await Promise.all(failed.map(async (row) => ({ row, mark: await snapshot.describeWrongMark?.(row) })));
   // One at a time, and wrong marks first, because the engine leaves out a notice that an earlier one covers.
   const wrongMarksFirst = marked.toSorted((first, second) => Number(!first.mark) - Number(!second.mark));
-  const candidates = await inParallel(1, wrongMarksFirst, (failure) => planReport(failure, snapshot, unconfirmed));
+  const candidates = await inSequence(wrongMarksFirst, (failure) => planReport(failure, snapshot, unconfirmed));
   const reports = candidates.filter(
     ({ row, mark, notices }) => awaitsReport(row) || notices.length > 0 || mark !== row.reported?.mark,
   );

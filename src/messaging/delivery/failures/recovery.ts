@@ -3,7 +3,7 @@ import type { Instant } from '../../../base/shared/brand';
 import { HOUR_MS, MINUTE_MS } from '../../../base/shared/durations';
 import { PermanentError, TransientError, UnknownOutcomeError, unlessRefused } from '../../../base/shared/errors';
 import { lazilyFor } from '../../../base/shared/lazily';
-import { inParallel } from '../../../base/shared/parallel';
+import { inSequence } from '../../../base/shared/parallel';
 import { NEVER } from '../../../base/time/instant';
 import type { Quota } from '../../../clients/atlassian/quota';
 import type { Subjects } from '../../../site/subjects/subjects';
@@ -37,7 +37,7 @@ export async function reviewFailedWrites(
 ): Promise<readonly Notification[]> {
   // The rows have one subject, so one answer does for all.
   const subjects = { fetchIsArchived: lazilyFor(deps.subjects.fetchIsArchived) };
-  const reviewed = await inParallel(1, rows, async (row) => {
+  const reviewed = await inSequence(rows, async (row) => {
     // A property that hasn't been reported has a new state to write, which isn't routine work.
     const hasNewState = row.kind === 'state-property' && awaitsReport(row);
     if (!isFailedWrite(row) || row.claim !== undefined || hasNewState) return [row];
@@ -111,7 +111,7 @@ export async function tryEarly(
   rows: readonly Notification[],
 ): Promise<void> {
   const open = rows.filter(mayNeedEarlyTry);
-  const stored = await inParallel(1, open, (row) => notifications.replace(withEarlyTry(row, clock.now())));
+  const stored = await inSequence(open, (row) => notifications.replace(withEarlyTry(row, clock.now())));
   const tasks = toDeliveryTasks(stored.filter((row) => row !== undefined));
   await queue.pushAll(
     'delivery',
@@ -129,5 +129,5 @@ export async function resumeAbandonedWrites(
 ): Promise<void> {
   const isLongOverdue = (row: Notification): boolean => row.retryAt < clock.now() - HOUR_MS;
   const abandoned = rows.filter((row) => isFailedWrite(row) && !awaitsReport(row) && isLongOverdue(row));
-  await inParallel(1, abandoned.slice(0, MAX_RESUMED), (row) => notifications.replace(postpone(row, clock.now())));
+  await inSequence(abandoned.slice(0, MAX_RESUMED), (row) => notifications.replace(postpone(row, clock.now())));
 }

@@ -1,6 +1,6 @@
 import { retryOnConflict } from '../../../base/ledger/document';
 import type { Store } from '../../../base/ports';
-import { inParallel } from '../../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../../base/shared/parallel';
 import type { Notification, PlannedNotification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
 import { accessIn } from '../../core/stored-access';
@@ -12,8 +12,6 @@ import type { NotificationStore } from '../store';
  */
 
 type Deps = { store: Pick<Store, 'getMany'>; notifications: NotificationStore };
-
-const CHECKS_AT_ONCE = 10;
 
 /**
  * Checks the readers of those delivered messages that contradict their request's row, such as a reminder that had to
@@ -55,7 +53,7 @@ export async function recheckAccess(
   { awaitedAccess }: Snapshot,
   requests: readonly Notification[],
 ): Promise<readonly Notification[]> {
-  const checked = await inParallel(CHECKS_AT_ONCE, requests, async (request) => {
+  const checked = await inParallelUpTo(MANY_AT_ONCE, requests, async (request) => {
     // This request already hides its subject, and its next update checks again.
     if (accessIn(request) === 'no' && !request.isAccessLost) return [];
     const access = (await awaitedAccess?.fetchAccess(request)) ?? 'unknown';

@@ -7,12 +7,10 @@ import type { NotificationStore } from '../store';
 
 type Deps = { store: Store; notifications: NotificationStore };
 
-const MAX_CONCURRENT = 4;
-
 /** Cuts History's copies of a record's messages after their headlines, because they may quote words that were deleted. */
 export async function forgetMessageTexts({ store, notifications }: Deps, record: string): Promise<void> {
   for await (const page of queryPages(store, { entity: 'notification', index: 'by-key', prefix: `${record}:` })) {
-    await inParallel(MAX_CONCURRENT, await notifications.loadAll(page.map(({ key }) => key)), async (row) => {
+    await inParallel(await notifications.loadAll(page.map(({ key }) => key)), async (row) => {
       // Channel messages and comments, which have no recipient, contain no such quotes.
       if (!row.recipient || !row.sent) return;
       const text = firstLineOf(row.sent.text);

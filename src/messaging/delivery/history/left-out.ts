@@ -12,8 +12,6 @@ export type SkippedRecipient = { readonly step: number; readonly recipient: Pers
 
 type Deps = { clock: Clock; notifications: Pick<NotificationStore, 'ensure'> };
 
-const MAX_CONCURRENT = 4;
-
 /**
  * Stores a suppressed row for each person excluded by a rule, so that searching the history for them shows the reason.
  */
@@ -24,7 +22,7 @@ export async function noteLeftOut(
 ): Promise<void> {
   // An erased account has only a placeholder ID, and gets no row.
   const people = all.filter(({ recipient }) => !isFormer(recipient));
-  await inParallel(MAX_CONCURRENT, people, ({ step, recipient, reason }) => {
+  await inParallel(people, ({ step, recipient, reason }) => {
     const planned = notAskedKey(step, recipient);
     const key = notificationKey(snapshot.record, planned);
     return notifications.ensure(suppress(newNotification(planned, { key, snapshot, at: clock.now() }), reason));

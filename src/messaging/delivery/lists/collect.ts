@@ -5,7 +5,7 @@ import type { Clock, TaskQueue } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS, MAX_DELAY_SECONDS } from '../../../base/shared/durations';
 import { TransientError, UnavailableError } from '../../../base/shared/errors';
-import { inParallel } from '../../../base/shared/parallel';
+import { inParallelUpTo } from '../../../base/shared/parallel';
 import type { Access } from '../../../site/subjects/core/access';
 import { type ListRef, MAX_SINGLE_MESSAGES, type Notification } from '../../core/model';
 import { type ListEntry, type Notifier, type Snapshot, urgencyOf } from '../../core/notifier';
@@ -87,7 +87,7 @@ export function createCollector(deps: CollectorDeps) {
     if (until === undefined) return waiting;
 
     const unheld = daily.filter(({ waitsFor, retryAt }) => waitsFor !== 'rest-of-day' || retryAt <= clock.now());
-    await inParallel(ROWS_AT_ONCE, unheld, (row) =>
+    await inParallelUpTo(ROWS_AT_ONCE, unheld, (row) =>
       changeWaiting(row, (latestRow) => holdForRestOfDay(latestRow, until)),
     );
     return waiting.filter(({ isDaily }) => !isDaily);
@@ -99,7 +99,7 @@ export function createCollector(deps: CollectorDeps) {
    */
   function checkInTime(rows: readonly Notification[], reader: ReaderHours): Promise<readonly RowCheck[]> {
     let hasFailed = false;
-    return inParallel(ROWS_AT_ONCE, [...rows.entries()], async ([index, row]) => {
+    return inParallelUpTo(ROWS_AT_ONCE, [...rows.entries()], async ([index, row]) => {
       if (hasFailed || isTimeUp(clock)) return 'unchecked';
       try {
         return await checkRow(row, reader);
@@ -159,7 +159,7 @@ export function createCollector(deps: CollectorDeps) {
   /** Of the rows that are due together, one gets a task. It starts the next list, which takes the others along. */
   async function waitForService(blocked: readonly BlockedRow[]): Promise<void> {
     const at = clock.now();
-    const held = await inParallel(ROWS_AT_ONCE, blocked, ({ row, snapshot, outage }) => {
+    const held = await inParallelUpTo(ROWS_AT_ONCE, blocked, ({ row, snapshot, outage }) => {
       const verdict = judgeOutage(outage, { ...row, ...urgencyOf(snapshot, row) }, at);
       return changeWaiting(row, (latestRow) => holdDuringOutage(latestRow, verdict, at));
     });
@@ -173,7 +173,7 @@ export function createCollector(deps: CollectorDeps) {
 
   /** Sends each row as a message of its own. After `queueDelivery` alone, a row could still join a later list. */
   async function sendSingly(rows: readonly Notification[]): Promise<void> {
-    await inParallel(ROWS_AT_ONCE, rows, (row) =>
+    await inParallelUpTo(ROWS_AT_ONCE, rows, (row) =>
       changeWaiting(row, (latestRow) => releaseFromList(latestRow, clock.now())),
     );
     await queueDelivery(rows);

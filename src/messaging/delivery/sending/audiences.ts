@@ -14,8 +14,6 @@ export type AudienceDeps = {
   fetchChannelMembers: (place: ChannelMessage, users: readonly SlackUserId[]) => Promise<ReadonlySet<SlackUserId>>;
 };
 
-const MAX_CONCURRENT = 4;
-
 /**
  * A channel message notifies only the channel's members, so everyone else needs a direct message. This asks Slack which
  * of the people asked are members, and returns that split, the audience, by the key of the channel request. It covers
@@ -31,7 +29,7 @@ export async function fetchAudiences(
     [...channelRequests, ...storedRequests].map((request) => [notificationKey(snapshot.record, request), request]),
   );
   const audiences = new Map<string, Audience>();
-  await inParallel(MAX_CONCURRENT, [...requestsByKey], async ([key, request]) => {
+  await inParallel([...requestsByKey], async ([key, request]) => {
     const unrouted = unroutedReaders(plan, request.step, existing);
     const unchecked = unknownMembers(snapshot, request, {
       row: existing(request),

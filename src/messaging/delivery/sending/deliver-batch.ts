@@ -3,7 +3,7 @@ import { causedBy } from '../../../base/ledger/tracing';
 import type { Log, Store, StoreRef, TaskQueue } from '../../../base/ports';
 import type { AccountId, Instant, SlackTeamId } from '../../../base/shared/brand';
 import { MAX_DELAY_SECONDS } from '../../../base/shared/durations';
-import { alongside, inParallel } from '../../../base/shared/parallel';
+import { alongside, inParallel, inSequence } from '../../../base/shared/parallel';
 import type { MailApi } from '../../../clients/mail/mail-api';
 import type { People } from '../../../site/people/core/model';
 import { parentRequestsOf, selectChannelReplies } from '../../core/channel/replies';
@@ -98,7 +98,6 @@ type Batch = AddressingFacts & {
 /** The rows after their delivery. An entry is undefined if this invocation has lost track of the row. */
 type DeliveredRows = readonly (Notification | undefined)[];
 
-const MAX_CONCURRENT = 4;
 /** No new row is started after this long. The rest of the invocation's 55 seconds is for rows in progress. */
 const START_WINDOW_MS = 15_000;
 /** What rows get even after slow lookups. Without an attempt, they would never fall back to email. */
@@ -151,13 +150,13 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
 
       async function deliverMessages(): Promise<DeliveredRows> {
         const outsideChannels = ordered.others.filter((planned) => !isInChannel(planned));
-        const rows = await inParallel(MAX_CONCURRENT, outsideChannels, async (planned) => {
+        const rows = await inParallel(outsideChannels, async (planned) => {
           const row = await deliverOne(planned, batchAfterChannels);
           if (row && needsFollowUp(row, rowAtStart(planned), snapshot)) retriesOnFailure.set(row.key, clock.now());
           return row;
         });
         // A thread has to show its replies in order.
-        await inParallel(1, threadReplies, (reply) => deliverOne(reply, batchAfterChannels));
+        await inSequence(threadReplies, (reply) => deliverOne(reply, batchAfterChannels));
         return rows;
       }
       // No message waits for a write.
@@ -249,7 +248,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     batch: Batch,
   ): Promise<ReadonlyMap<string, Notification>> {
     const rows = new Map<string, Notification>();
-    await inParallel(MAX_CONCURRENT, requests, async (request) => {
+    await inParallel(requests, async (request) => {
       const key = notificationKey(batch.snapshot.record, request);
       const row = (await deliverOne(request, batch)) ?? (await notifications.load(key));
       if (row !== undefined) rows.set(key, row);
@@ -263,7 +262,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     const newReminders = delivered.flatMap((row) =>
       row?.kind === 'reminder' && !isPosted(rowAtStart(row)) ? [row] : [],
     );
-    const replaced = await inParallel(MAX_CONCURRENT, newReminders, (row) => replaceEarlier(deps, snapshot, row));
+    const replaced = await inParallel(newReminders, (row) => replaceEarlier(deps, snapshot, row));
     for (const { key } of replaced.flat()) retries.set(key, clock.now());
   }
 
@@ -418,7 +417,7 @@ async function planForwardedNotices(
   const dropped = delivered.flatMap((row) =>
     row?.progress.status === 'suppressed' && isReaderDropped(row.progress.reason) ? [row] : [],
   );
-  const notices = (await inParallel(1, dropped, async (row) => (await snapshot.planForwarding?.(row)) ?? [])).flat();
+  const notices = (await inSequence(dropped, async (row) => (await snapshot.planForwarding?.(row)) ?? [])).flat();
   // Several rows may share a notice.
   return [...new Map(notices.map((notice) => [notificationKey(snapshot.record, notice), notice])).values()];
 }

@@ -1,6 +1,6 @@
 import { type ClickedRow, clickedRowKey } from '../../../base/ledger/submission';
 import { isFormer } from '../../../base/shared/brand';
-import { inChunks, inParallel } from '../../../base/shared/parallel';
+import { inChunks, inParallel, inSequence } from '../../../base/shared/parallel';
 import { parseOrThrow } from '../../../base/shared/parse';
 import { NEXT_TURN_SECONDS, NoTurnError } from '../../../site/people/lookup-turns';
 import { parentRequestsOf, selectChannelReplies } from '../../core/channel/replies';
@@ -36,7 +36,6 @@ type Deps = Omit<BatchDeliveryDeps, 'sendDirectly' | 'askUnmentioned' | 'bursts'
 
 /** Up to this many rows are delivered in the current invocation. Larger plans are split into queued tasks. */
 const MAX_INLINE_ROWS = 12;
-const MAX_CONCURRENT = 4;
 
 export function createDelivery(deps: Deps) {
   const { clock, log, store, queue, notifications, loadSnapshot } = deps;
@@ -111,7 +110,7 @@ export function createDelivery(deps: Deps) {
     const actions = others.filter(isAction).map((action) => [action]);
     for (const group of [channelRequests, others.filter((planned) => !isAction(planned)), ...actions]) {
       const missing = group.filter((planned) => existing(planned) === undefined);
-      await inParallel(MAX_CONCURRENT, missing, (planned) => {
+      await inParallel(missing, (planned) => {
         const at = clock.now();
         const newRow = newNotification(planned, { key: notificationKey(record, planned), snapshot, at });
         return notifications.ensure(
@@ -167,7 +166,7 @@ async function planForwardingForErased(
   created: readonly PlannedNotification[],
 ): Promise<readonly PlannedNotification[]> {
   const toErased = created.filter(({ recipient }) => isFormer(recipient));
-  const notices = await inParallel(1, toErased, async (planned) => (await snapshot.planForwarding?.(planned)) ?? []);
+  const notices = await inSequence(toErased, async (planned) => (await snapshot.planForwarding?.(planned)) ?? []);
   return notices.flat();
 }
 

@@ -14,8 +14,6 @@ import type { DeliveryContext } from './surfaces';
 
 type Deps = { clock: Clock; store: Pick<Store, 'getMany'>; queue: TaskQueue; notifications: NotificationStore };
 
-const MAX_CONCURRENT = 4;
-
 /**
  * Sends direct messages to people whom a channel request didn't reach. Marks each person's row, so that an invocation
  * with stale channel data can't treat them as already notified.
@@ -40,7 +38,7 @@ export function createDirectFallback({ clock, store, queue, notifications }: Dep
   async function sendOpenLines(list: Notification): Promise<void> {
     const openKeys = (list.lines?.members ?? []).filter(([, isOpen]) => isOpen).map(([key]) => key);
     const open = await notifications.loadAll(openKeys);
-    const released = await inParallel(MAX_CONCURRENT, open, async (row) => {
+    const released = await inParallel(open, async (row) => {
       // Try again later if the row is being updated, because the end of that update would mark it as sent.
       if (isHeld(row.claim, clock.now())) throw new TransientError('row-held');
       return replaceOrThrow(row, withoutLostList(row, list, fallbackReasonOf(list), clock.now()));
@@ -61,9 +59,7 @@ export function createDirectFallback({ clock, store, queue, notifications }: Dep
   }
 
   async function markAndQueue(rows: readonly Notification[], reason: string): Promise<void> {
-    const marked = await inParallel(MAX_CONCURRENT, rows, (row) =>
-      replaceOrThrow(row, requireDirectMessage(row, reason, clock.now())),
-    );
+    const marked = await inParallel(rows, (row) => replaceOrThrow(row, requireDirectMessage(row, reason, clock.now())));
     await queuePending(marked.filter(isMarkedDirect));
   }
 

@@ -23,7 +23,6 @@ import { type NotificationStore, notificationKey } from '../store';
 type Deps = { clock: Clock; log: Log; notifications: Pick<NotificationStore, 'load'> };
 export type ExternalLookup = NonNullable<Snapshot['findSlackUserByEmail']>;
 
-const MAX_CONCURRENT = 4;
 /** Lookups delay the emails, so no new lookup starts after this long. */
 export const LOOKUP_MS = 5_000;
 
@@ -37,7 +36,7 @@ export async function findExternalsInSlack(
   const keyOf = (planned: PlannedNotification): string => notificationKey(snapshot.record, planned);
   const lookupDeadline = clock.now() + LOOKUP_MS;
   const users = new Map<string, SlackPair>();
-  await inParallel(MAX_CONCURRENT, plan, async (planned) => {
+  await inParallel(plan, async (planned) => {
     const { recipient } = planned;
     if (recipient === undefined || !isExternal(recipient) || !(await checkNeedsSlackUser(planned))) return;
     const user = await findUser(planned, emailOf(recipient));

@@ -16,17 +16,15 @@ type Deps = {
   isTheirs: (account: AccountId, team: SlackTeamId, user: SlackUserId) => Promise<boolean>;
 };
 
-const MAX_CONCURRENT = 4;
-
 /** Moves open requests to the right Slack user after an account was relinked. */
 export function createRedirect({ clock, queue, notifications, isTheirs }: Deps) {
   return async function redirect(accounts: readonly AccountId[]): Promise<void> {
-    await inParallel(MAX_CONCURRENT, accounts, async (account) => {
+    await inParallel(accounts, async (account) => {
       const requests = await findMisdelivered(account, await notifications.loadOpenRequests(account));
       const listKeys = new Set(requests.flatMap(({ listedIn }) => listedIn ?? []));
       const lists = await notifications.loadAll([...listKeys]);
       // Lists come first: marking a request clears its `listedIn`, so a retry could no longer find its list.
-      const marked = await inParallel(MAX_CONCURRENT, [...lists, ...requests], markForRetraction);
+      const marked = await inParallel([...lists, ...requests], markForRetraction);
       await queue.pushAll(
         'delivery',
         toDeliveryTasks(marked).map((task) => ({ task })),
@@ -40,7 +38,7 @@ export function createRedirect({ clock, queue, notifications, isTheirs }: Deps) 
     requests: readonly Notification[],
   ): Promise<readonly Notification[]> {
     const checksByUser = new Map<string, Promise<boolean>>();
-    const hasRightReader = await inParallel(MAX_CONCURRENT, requests, async ({ slack }) => {
+    const hasRightReader = await inParallel(requests, async ({ slack }) => {
       if (slack?.user === undefined) return true;
       const pair = `${slack.team}:${slack.user}`;
       const check = checksByUser.get(pair) ?? isTheirs(account, slack.team, slack.user);

@@ -9,8 +9,6 @@ import type { NotificationStore } from '../store';
 
 type Deps = { store: Store; notifications: NotificationStore; queue: TaskQueue };
 
-const MAX_CONCURRENT = 4;
-
 /**
  * Queues an update of every Slack message of the record that shows an older state, except replies in threads. Unlike an
  * engine's plan, this also reaches messages that are normally sent once and left alone, such as notices.
@@ -30,7 +28,7 @@ export async function redrawRows(
   rows: readonly Notification[],
   sequence: number,
 ): Promise<void> {
-  await inParallel(MAX_CONCURRENT, rows, async (row) => {
+  await inParallel(rows, async (row) => {
     // Delivery updates a notice only if it has `isKept`. `wanted` is the sequence number of the state to show.
     const stored = await notifications.replace({ ...row, isKept: true, wanted: Math.max(row.wanted, sequence) });
     if (stored === undefined) throw new ConflictError(`notification ${row.key} changed`);

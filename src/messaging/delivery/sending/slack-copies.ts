@@ -15,8 +15,6 @@ type Deps = Pick<Ports, 'clock' | 'log' | 'store'> & {
   findSlackUserByEmail: (email: string, isMemberNeeded: boolean) => Promise<SlackPair | undefined>;
 };
 
-const MAX_CONCURRENT = 4;
-
 /**
  * Where people can't decide in Slack, those without an account are asked by email. If they are in a connected workspace,
  * a copy there points to it.
@@ -49,7 +47,7 @@ export function withSlackCopies(
     );
     const existing = notifications.existing(record, await store.getMany(refs));
     const lookupDeadline = clock.now() + LOOKUP_MS;
-    const copies = await inParallel(MAX_CONCURRENT, candidates, async ({ request, copy, email }) => {
+    const copies = await inParallel(candidates, async ({ request, copy, email }) => {
       if (existing(copy) !== undefined) return [copy];
       const isNewRequest = existing(request) === undefined;
       if (!isNewRequest || clock.now() >= lookupDeadline) return [];

@@ -1,6 +1,6 @@
 import type { Clock } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
-import { inParallel } from '../../../base/shared/parallel';
+import { inParallelUpTo } from '../../../base/shared/parallel';
 import type { FindRow } from '../../core/channel/requests';
 import type { Notification, PlannedNotification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
@@ -53,7 +53,7 @@ export async function deliverInOrder(
     (write) => isPlanned(write) || (existing(write)?.progress.status ?? 'dead') !== 'dead',
   );
   const beforeActions = toDeliver.filter((write) => !isAction(write));
-  const delivered = [...(await inParallel(beforeActions.length, beforeActions, (write) => deliver(write)))];
+  const delivered = [...(await inParallelUpTo(beforeActions.length, beforeActions, (write) => deliver(write)))];
   for (const action of toDeliver.filter(isAction)) {
     const at = clock.now();
     const nextRunAt = at > startDeadline ? at + NEXT_RUN_MS : undefined;

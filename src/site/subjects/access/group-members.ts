@@ -1,4 +1,4 @@
-import { inChunks, inParallel } from '../../../base/shared/parallel';
+import { inChunks, inParallelUpTo } from '../../../base/shared/parallel';
 
 const GROUPS_AT_ONCE = 5;
 
@@ -15,7 +15,7 @@ export async function expandGroups<Person>(
   const people = new Set(users);
   for (const chunk of inChunks(GROUPS_AT_ONCE, [...new Set(groups)])) {
     if (people.size > limit) break;
-    for (const members of await inParallel(GROUPS_AT_ONCE, chunk, fetchMembers)) {
+    for (const members of await inParallelUpTo(GROUPS_AT_ONCE, chunk, fetchMembers)) {
       if (members === undefined) return undefined;
       for (const member of members) people.add(member);
     }

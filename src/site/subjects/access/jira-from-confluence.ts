@@ -1,15 +1,13 @@
 import type { ProductApi } from '../../../base/ports';
 import type { AccountId } from '../../../base/shared/brand';
 import { PermanentError } from '../../../base/shared/errors';
-import { inParallel } from '../../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../../base/shared/parallel';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { WorkItem } from '../../../clients/atlassian/jira/work-items';
 import type { Access } from '../core/access';
 import type { Subject } from '../core/model';
 import type { Viewer } from '../viewer';
 import type { SubjectAccess } from './access';
-
-const MAX_CONCURRENT = 8;
 
 /**
  * A viewer in Confluence may not have Jira access, so no requests are sent to Jira as them. Each request gets the
@@ -39,7 +37,7 @@ export function createViewerReads(
   return {
     fetchWorkItemAsUser: async (id) => ifVisible(await jira.fetchWorkItemAsApp(id)),
     async fetchWorkItemsAsUser(ids, fields) {
-      const checked = await inParallel(MAX_CONCURRENT, await jira.fetchWorkItems(ids, fields), ifVisible);
+      const checked = await inParallelUpTo(MANY_AT_ONCE, await jira.fetchWorkItems(ids, fields), ifVisible);
       return checked.filter((item) => item !== undefined);
     },
   };

@@ -4,7 +4,7 @@ import { createCache } from '../../../base/ledger/cache';
 import type { Clock, Store } from '../../../base/ports';
 import { type AccountId, type PersonId, toAccountId } from '../../../base/shared/brand';
 import { DAY_MS, HOUR_MS } from '../../../base/shared/durations';
-import { inParallel } from '../../../base/shared/parallel';
+import { inSequence } from '../../../base/shared/parallel';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import type { Principals, SpaceHolders } from '../../../clients/atlassian/confluence/permissions';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
@@ -135,7 +135,7 @@ export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
       const membersToConfirm = users.filter((id) => only?.includes(id));
       const isGroupCheaperToRead = users.length <= TYPICAL_GROUPS_PER_PERSON * membersToConfirm.length;
       if (isGroupCheaperToRead) return false;
-      const groupsOfMembers = await inParallel(1, membersToConfirm, (id) => fetchGroups(id, maxAgeMs));
+      const groupsOfMembers = await inSequence(membersToConfirm, (id) => fetchGroups(id, maxAgeMs));
       return groupsOfMembers.every((groups) => groups.includes(group));
     }
     const { users, isCut } = await fetchThroughCache(

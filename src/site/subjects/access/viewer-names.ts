@@ -1,5 +1,5 @@
 import { NotConnectedError } from '../../../base/shared/errors';
-import { inChunks, inParallel } from '../../../base/shared/parallel';
+import { inChunks, inParallelUpTo, inSequence, MANY_AT_ONCE } from '../../../base/shared/parallel';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import { type SubjectKey, type SubjectName, subjectRef } from '../core/model';
@@ -27,14 +27,13 @@ export const NO_SUBJECT =
   'No work item or page that you can open matches this. Enter a key such as SHOP-1, or paste a link.';
 export const HIDDEN_SUBJECT = { 'work-item': 'A work item you can’t open', page: 'A page you can’t open' };
 
-const MAX_CONCURRENT = 8;
 const PER_FETCH = 100;
 const PAGE_ID_OR_LINK = /(?:^|\/pages\/)(\d{1,18})(?:$|[/?#])/;
 const WORK_ITEM_KEY_OR_LINK = /(?:^|\/browse\/|selectedIssue=)([a-z]\w*-\d+)\b/i;
 
 export function createViewerNames({ jira, confluence }: Deps): ViewerNames {
   async function fetchWorkItems(ids: readonly string[]): Promise<readonly NamedSubject[]> {
-    const found = await inParallel(MAX_CONCURRENT, inChunks(PER_FETCH, ids), (chunk) =>
+    const found = await inParallelUpTo(MANY_AT_ONCE, inChunks(PER_FETCH, ids), (chunk) =>
       jira.fetchWorkItemsAsUser(chunk, ['summary']),
     );
     return found.flat().map(({ id, key, fields }) => ({ kind: 'work-item', id, key, title: String(fields.summary) }));
@@ -46,8 +45,8 @@ export function createViewerNames({ jira, confluence }: Deps): ViewerNames {
   }
 
   async function fetchPages(ids: readonly string[]): Promise<readonly (NamedSubject | undefined)[]> {
-    if (ids.length === 1) return inParallel(1, ids, fetchPage);
-    const found = await inParallel(MAX_CONCURRENT, inChunks(PER_FETCH, ids), confluence.fetchPageTitlesAsUser);
+    if (ids.length === 1) return inSequence(ids, fetchPage);
+    const found = await inParallelUpTo(MANY_AT_ONCE, inChunks(PER_FETCH, ids), confluence.fetchPageTitlesAsUser);
     return found.flat().map(({ id, title }) => ({ kind: 'page', id, key: '', title }));
   }
 

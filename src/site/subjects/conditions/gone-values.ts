@@ -29,7 +29,6 @@ export type GoneValueCheck = {
   areDeleted(field: string, ids: readonly string[]): Promise<boolean>;
 };
 
-const MAX_CONCURRENT = 4;
 const NONE: GoneValues = { names: [], ids: [] };
 const goneValues = z.object({ names: z.readonly(z.array(z.string())), ids: z.readonly(z.array(z.string())) });
 
@@ -40,7 +39,7 @@ export function createGoneValueCheck(deps: ValueLookupDeps, lookup: Pick<ValueLo
   async function loadGone(all: readonly WantedValues[], maxAgeMs?: number): Promise<readonly GoneValues[]> {
     const keys = all.map((wanted) => valueCacheKey('gone', wanted));
     const cached = await cache.get(keys);
-    const answers = await inParallel(MAX_CONCURRENT, [...all.entries()], async ([index, wanted]) =>
+    const answers = await inParallel([...all.entries()], async ([index, wanted]) =>
       cached[index] === undefined || maxAgeMs === SKIP_CACHE ? fetchUnlessDown(wanted) : undefined,
     );
     await cache.put(keys.flatMap((key, index) => (answers[index] ? [[key, answers[index]] as const] : [])));

@@ -8,7 +8,6 @@ import { type GoneValues, type ListValue, namesWithoutId, savedValuesOf } from '
 
 /** Looks up the groups that a condition on a group field names, in Jira's picker. */
 
-const MAX_CONCURRENT = 4;
 /** The picker returns no more, so such a list may be cut. */
 const FULL_PAGE = 50;
 /** A condition can also name a group by its ID, which the picker doesn't search. */
@@ -27,7 +26,7 @@ export function createGroupLookup({ jira, clock }: { jira: Pick<Jira, 'findGroup
   });
 
   async function find(names: readonly string[]): Promise<readonly ListValue[]> {
-    const lists = await inParallel(MAX_CONCURRENT, names, async (name) => (await search(name)) ?? []);
+    const lists = await inParallel(names, async (name) => (await search(name)) ?? []);
     return savedValuesOf(names, lists.flat());
   }
 
@@ -37,7 +36,7 @@ export function createGroupLookup({ jira, clock }: { jira: Pick<Jira, 'findGroup
     const missing = namesWithoutId(names, await find(names));
     if (missing.length === 0) return { names: [], ids: [] };
 
-    const lists = await inParallel(MAX_CONCURRENT, missing, (name) => search(name));
+    const lists = await inParallel(missing, (name) => search(name));
     const areComplete = lists.every((list) => list !== undefined && list.length < FULL_PAGE);
     // Every site has groups. If Jira shows Baton none, a missing one proves nothing.
     const seesGroups = ((await search('')) ?? []).length > 0;

@@ -40,7 +40,6 @@ export type TypedNames = {
   noteMatches(conditions: readonly Condition[], facts: SubjectFacts): Promise<void>;
 };
 
-const MAX_CONCURRENT = 4;
 const NO_OBJECTION: NameVerdict = { unconfirmed: [] };
 const matchKey = (field: string, name: string): string => valueCacheKey('matched', field, textKey(name));
 
@@ -77,7 +76,7 @@ export function createTypedNames({ store, clock }: ValueLookupDeps, lookup: Valu
 
   return {
     judgeNames: (comparisons, context) =>
-      inParallel(MAX_CONCURRENT, comparisons, async (comparison) => {
+      inParallel(comparisons, async (comparison) => {
         const field = fieldOf(comparison.fact) ?? '';
         if (isTranslated(field)) return judgeTranslatedValues(field, comparison, context);
         return mayHaveList(field) ? judgeListValues(field, comparison, comparisons, context) : NO_OBJECTION;

@@ -48,7 +48,6 @@ export type ValueIds = {
   prefetchGoneValues<T>(all: readonly T[], mapIds: MapIds<T>): Promise<void>;
 };
 
-const MAX_CONCURRENT = 4;
 const listValues = z.array(listValue);
 
 export function createValueIds(deps: ValueLookupDeps, lookup: ValueLookup): ValueIds {
@@ -60,7 +59,7 @@ export function createValueIds(deps: ValueLookupDeps, lookup: ValueLookup): Valu
     lookUp: (wanted: WantedValues, own: readonly NamedListValues[]) => Promise<Answer>,
   ): Promise<ReadonlyMap<string, Answer>> {
     const fields = [...new Set(all.map(({ field }) => field))];
-    const answers = await inParallel(MAX_CONCURRENT, fields, async (field) => {
+    const answers = await inParallel(fields, async (field) => {
       const own = all.filter((named) => named.field === field);
       const names = [...new Set(own.flatMap((named) => named.names))];
       const ids = [...new Set(own.flatMap(({ saved }) => saved.map(({ id }) => id)))];

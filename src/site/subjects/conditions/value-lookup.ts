@@ -5,7 +5,7 @@ import { PermanentError, UnreadableError } from '../../../base/shared/errors';
 import { fieldTypeOf, LIST_KINDS, type ListKind } from '../../../base/shared/fields';
 import { lazily, lazilyFor, lazilyForEach } from '../../../base/shared/lazily';
 import { nameKey } from '../../../base/shared/names';
-import { inChunks, inParallel } from '../../../base/shared/parallel';
+import { inChunks, inParallel, inParallelUpTo } from '../../../base/shared/parallel';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import { isCustomField } from '../core/changelog';
 import { jqlNameOf, quote, quoteUnlessId } from '../core/jql';
@@ -45,7 +45,6 @@ export type FoundValues = {
   readonly gone: GoneValues | undefined;
 };
 
-const MAX_CONCURRENT = 4;
 /** One condition can name 2,500 values of a field. */
 const MAX_CONCURRENT_CHECKS = 8;
 const VALUES_PER_CALL = 50;
@@ -111,7 +110,7 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
 
   /** Lets several fields share their calls to Jira, as far as those can be made at once. `fetchGone` asks for the rest. */
   async function prefetchGone(all: readonly WantedValues[]): Promise<void> {
-    const queries = await inParallel(MAX_CONCURRENT, all, async (wanted) =>
+    const queries = await inParallel(all, async (wanted) =>
       isTimeUp(ports.clock) ? [] : checkingQueries(wanted, await fetchListKind(wanted.field)),
     );
     await fetchErrors(queries.flat().slice(0, MAX_CONCURRENT_CHECKS * QUERIES_PER_CALL));
@@ -122,7 +121,7 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
 
   /** Jira's objections to each query, or undefined if it can't say. Asks about each once. */
   const fetchErrors = lazilyForEach(async (queries: readonly string[]) => {
-    const answers = await inParallel(MAX_CONCURRENT_CHECKS, inChunks(QUERIES_PER_CALL, queries), async (some) => {
+    const answers = await inParallelUpTo(MAX_CONCURRENT_CHECKS, inChunks(QUERIES_PER_CALL, queries), async (some) => {
       const errors = await unlessRefusedOrUnreadable(jira.fetchQueryErrors(some));
       return some.map((_, index) => (errors?.length === some.length ? errors[index] : undefined));
     });
@@ -146,7 +145,7 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
   async function fetchOffered(field: string, scope: ValueScope): Promise<readonly ListValue[]> {
     const jqlName = searchNameOf(field);
     const places = scope.length === 0 ? [ANY_ITEM] : scope.slice(0, MAX_EDIT_SCREENS).map((space) => inSpaces([space]));
-    const lists = await inParallel(MAX_CONCURRENT, places, async (place) => {
+    const lists = await inParallel(places, async (place) => {
       const offered = await fetchOfferedBy(field, place);
       // The latest work item may be of a type that lacks the field.
       return offered.length > 0 || !jqlName ? offered : fetchOfferedBy(field, `${place} AND ${jqlName} is not EMPTY`);
@@ -215,7 +214,7 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
       ...names.filter((name) => !gone.names.includes(name)).map(quote),
       ...ids.filter((id) => !gone.ids.includes(id)).map(quoteUnlessId),
     ];
-    const inUse = await inParallel(MAX_CONCURRENT, inChunks(VALUES_PER_CALL, existing), (literals) =>
+    const inUse = await inParallel(inChunks(VALUES_PER_CALL, existing), (literals) =>
       searchInUse(field, `${place} AND ${jqlName} in (${literals.join(', ')})`, known.slice(0, MAX_KNOWN)),
     );
     return { current: uniqueById([...offered, ...inUse.flat()]), gone };

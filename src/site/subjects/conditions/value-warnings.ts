@@ -20,7 +20,6 @@ export type CheckValues = (
 
 type Comparison<Op> = Extract<FactCondition, { readonly op: Op }>;
 
-const MAX_CONCURRENT = 4;
 const MAX_OFFERED = 5;
 
 export function createCheckValues({ clock }: Pick<Ports, 'clock'>, lookup: ValueLookup): CheckValues {
@@ -77,7 +76,7 @@ export function createCheckValues({ clock }: Pick<Ports, 'clock'>, lookup: Value
   }
 
   return (comparisons, scope) =>
-    inParallel(MAX_CONCURRENT, comparisons, async (comparison) => {
+    inParallel(comparisons, async (comparison) => {
       const text = await check(comparison, comparisons, scope);
       return text === undefined ? undefined : { field: fieldOf(comparison.fact) ?? '', text };
     });

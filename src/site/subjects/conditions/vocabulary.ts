@@ -87,7 +87,6 @@ export type Vocabulary = Omit<ValueIds, 'findUnmatchedValues' | 'prefetchGoneVal
   };
 
 const ENGLISH = 'en-US';
-const MAX_CONCURRENT = 4;
 
 const languageList = z.array(z.string());
 const valueList = z.array(z.tuple([z.string(), z.string()]));
@@ -254,7 +253,7 @@ async function buildDictionary(
 ): Promise<Dictionary> {
   if (fields.length === 0) return [];
   const wanted = (await readLanguages()).flatMap((language) => fields.map((field) => ({ field, language })));
-  const lists = await inParallel(MAX_CONCURRENT, wanted, async ({ field, language }) =>
+  const lists = await inParallel(wanted, async ({ field, language }) =>
     (await readList(field, language)).map(([id, name]) => ({ field, id, name })),
   );
   return lists.flat();

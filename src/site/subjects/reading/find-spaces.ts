@@ -1,6 +1,6 @@
 import { unlessRefused } from '../../../base/shared/errors';
 import { lazilyFor } from '../../../base/shared/lazily';
-import { inParallel } from '../../../base/shared/parallel';
+import { inParallelUpTo, MANY_AT_ONCE } from '../../../base/shared/parallel';
 import { checkProject, checkSpace } from '../../../base/shared/shapes';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
@@ -24,7 +24,6 @@ const QUERY_TYPES: readonly QueryType[] = [
   { kind: 'page', by: 'id' },
   { kind: 'page', by: 'key' },
 ];
-const MAX_CONCURRENT = 8;
 
 /**
  * Like `findSpace`, with a result for each query. It reads lists first. Those can lack a space that is archived or
@@ -35,7 +34,7 @@ export async function findSpaces(
   queries: readonly SpaceQuery[],
 ): Promise<readonly (Space | undefined)[]> {
   const found = new Map<SpaceQuery, Space | undefined>();
-  await inParallel(QUERY_TYPES.length, QUERY_TYPES, async (type) => {
+  await inParallelUpTo(QUERY_TYPES.length, QUERY_TYPES, async (type) => {
     const ofType = queries.filter(({ kind, by }) => kind === type.kind && by === type.by);
     if (ofType.length < 2) return;
     const listed = await fetchList(clients, type, valuesOf(ofType));
@@ -47,7 +46,9 @@ export async function findSpaces(
     if (await areAllGone(clients, type, valuesOf(missing))) for (const query of missing) found.set(query, undefined);
   });
   const findOnce = lazilyFor(({ kind, by, value }: SpaceQuery) => findSpace(clients, kind, by, value));
-  return inParallel(MAX_CONCURRENT, queries, async (query) => (found.has(query) ? found.get(query) : findOnce(query)));
+  return inParallelUpTo(MANY_AT_ONCE, queries, async (query) =>
+    found.has(query) ? found.get(query) : findOnce(query),
+  );
 }
 
 const valuesOf = (queries: readonly SpaceQuery[]): readonly string[] => queries.map(({ value }) => value);

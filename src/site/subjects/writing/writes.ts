@@ -32,7 +32,6 @@ export type CommentOptions = {
 
 type Deps = DiagnosisDeps & { jira: Jira; confluence: Confluence; adapters: Record<Subject['kind'], SubjectAdapter> };
 
-const MAX_CONCURRENT = 4;
 const COMMENT: Write = { type: 'comment' };
 
 /** Changes work items and pages. Each refusal is a `PermanentError` whose code is its obstacle, if one can be found. */
@@ -135,7 +134,7 @@ export function createSubjectWrites(deps: Deps) {
       cases: readonly (DiagnosisOptions & { readonly write: Write })[],
     ): Promise<readonly Diagnosis[]> {
       const diagnose = openDiagnosis(deps, subject);
-      return inParallel(MAX_CONCURRENT, cases, ({ write, ...options }) => diagnose(write, options));
+      return inParallel(cases, ({ write, ...options }) => diagnose(write, options));
     },
   };
 }
