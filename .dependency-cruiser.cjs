@@ -12,7 +12,7 @@ const LAYERS = [
   '^src/base/shared/',
   '^src/base/(?:ports|config|app-names|outside-lists)\\.ts$',
   '^src/base/time/',
-  '^src/base/ledger/',
+  '^src/base/runtime/',
   '^(src/clients/[^/]+/)',
   '^src/site/people/',
   '^src/site/subjects/',
@@ -104,7 +104,7 @@ module.exports = {
         path: '^src/',
         pathNot: [
           '/core/',
-          '^src/base/ledger/(claim|judge)\\.ts$',
+          '^src/base/runtime/(claim|judge)\\.ts$',
           '^src/base/time/instant\\.ts$',
           '^src/base/shared/',
           '^src/base/(?:ports|app-names)\\.ts$',

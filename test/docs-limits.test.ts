@@ -19,7 +19,7 @@ import {
   MAX_RULES,
   MAX_TABLE_KIB,
 } from '../src/assignments/schema/limits';
-import { PER_TASK } from '../src/base/ledger/sweep';
+import { PER_TASK } from '../src/base/runtime/sweep';
 import { DAY_MS, MINUTE_MS } from '../src/base/shared/durations';
 import { REPLACEMENT_LIMITS } from '../src/base/shared/replacement-limits';
 import { RUN_LIMITS } from '../src/base/shared/size';
@@ -157,22 +157,22 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
     constant('src/approvals/notify/planning/reminder-rounds.ts', 'MAX_LISTED_REMINDERS'),
   ],
   'Retries of a new Slack message': [
-    constant('src/base/ledger/judge.ts', 'POST.retries'),
-    constant('src/base/ledger/judge.ts', 'POST.firstDelayMs') / 1_000,
-    constant('src/base/ledger/judge.ts', 'POST.longestDelayMs') / 1_000,
+    constant('src/base/runtime/judge.ts', 'POST.retries'),
+    constant('src/base/runtime/judge.ts', 'POST.firstDelayMs') / 1_000,
+    constant('src/base/runtime/judge.ts', 'POST.longestDelayMs') / 1_000,
   ],
-  'Attempts at any other delivery': [constant('src/base/ledger/judge.ts', 'MAX_ATTEMPTS')],
+  'Attempts at any other delivery': [constant('src/base/runtime/judge.ts', 'MAX_ATTEMPTS')],
   "Wait for Jira, Confluence, or Forge's storage, which uses up no attempts": [LONGEST_OUTAGE_MS / DAY_MS],
   'Time between tries during that wait': [OUTAGE_PAUSE_MS.ordinary / MINUTE_MS, OUTAGE_PAUSE_MS.urgent / MINUTE_MS],
   'Wait for a workspace that accepts no new message': [
-    constant('src/base/ledger/judge.ts', 'POST.longestStallMs') / MINUTE_MS,
+    constant('src/base/runtime/judge.ts', 'POST.longestStallMs') / MINUTE_MS,
   ],
   'Repeats of an update that gets no answer': [
     constant('src/messaging/core/progress.ts', 'MAX_REPEATS'),
     constant('src/messaging/core/progress.ts', 'LONGEST_RETRY_MS') / MINUTE_MS,
   ],
   'Digests, deadlines, and retries begun in five minutes': [
-    constant('src/base/ledger/sweep.ts', 'MAX_TASKS') * PER_TASK,
+    constant('src/base/runtime/sweep.ts', 'MAX_TASKS') * PER_TASK,
   ],
 
   'Retention of notifications': [RETENTION_DAYS.min, RETENTION_DAYS.max],

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { observeRefusal } from '../base/ledger/observations';
-import { defineTask } from '../base/ledger/task';
+import { observeRefusal } from '../base/runtime/observations';
+import { defineTask } from '../base/runtime/task';
 import type { Instant } from '../base/shared/brand';
 import { DAY_MS, HOUR_MS, MAX_DELAY_SECONDS } from '../base/shared/durations';
 import { describeError, PermanentError } from '../base/shared/errors';

@@ -1,7 +1,7 @@
 import { approvalSweep } from '../approvals/store/sweep';
 import { assignmentSweep, scheduleSweep } from '../assignments/store/sweep';
-import type { SweepSource } from '../base/ledger/sweep';
 import type { RecordEntity } from '../base/ports';
+import type { SweepSource } from '../base/runtime/sweep';
 import { webhookSweep } from '../features/webhooks/sweep';
 import { notificationSweep } from '../messaging/delivery/sweep';
 import { digestSweep } from '../messaging/digest/sweep';

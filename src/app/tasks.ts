@@ -1,9 +1,9 @@
 import * as z from 'zod/mini';
-import { forgetKeptTask } from '../base/ledger/background/kept-tasks';
-import { runEach } from '../base/ledger/background/run-each';
-import { clickedRow, clickedRowKey } from '../base/ledger/submission';
-import type { TaskWork } from '../base/ledger/task';
 import type { CommandTask } from '../base/ports';
+import { forgetKeptTask } from '../base/runtime/background/kept-tasks';
+import { runEach } from '../base/runtime/background/run-each';
+import { clickedRow, clickedRowKey } from '../base/runtime/submission';
+import type { TaskWork } from '../base/runtime/task';
 import { MAX_DELAY_SECONDS } from '../base/shared/durations';
 import { lazily } from '../base/shared/lazily';
 import { inParallelUpTo } from '../base/shared/parallel';

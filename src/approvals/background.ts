@@ -1,5 +1,5 @@
-import { runEach } from '../base/ledger/background/run-each';
-import type { TaskHandler } from '../base/ledger/task';
+import { runEach } from '../base/runtime/background/run-each';
+import type { TaskHandler } from '../base/runtime/task';
 import type { ApprovalId } from '../base/shared/brand';
 import { inSequence } from '../base/shared/parallel';
 import type { ProductListener } from '../features/module';

@@ -1,4 +1,4 @@
-import { createAudit } from '../base/ledger/audit';
+import { createAudit } from '../base/runtime/audit';
 import type { AccountId } from '../base/shared/brand';
 import { onDemand } from '../base/shared/lazily';
 import { REASONS } from '../features/history/reasons';

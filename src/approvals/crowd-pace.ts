@@ -1,4 +1,4 @@
-import type { OutboxEntry } from '../base/ledger/record';
+import type { OutboxEntry } from '../base/runtime/record';
 import type { ApprovalId, Instant } from '../base/shared/brand';
 import { MINUTE_MS } from '../base/shared/durations';
 import type { ApprovalEvent } from './core/event';

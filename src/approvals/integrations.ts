@@ -1,4 +1,4 @@
-import { createAudit } from '../base/ledger/audit';
+import { createAudit } from '../base/runtime/audit';
 import type { AccountId, PersonId } from '../base/shared/brand';
 import { createPersonFinder } from '../features/web-api/people';
 import { createVisibility } from '../features/web-api/visibility';

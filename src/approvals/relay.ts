@@ -1,5 +1,5 @@
-import { createRelay } from '../base/ledger/relay';
-import { causedBy, pendingCorrelation } from '../base/ledger/tracing';
+import { createRelay } from '../base/runtime/relay';
+import { causedBy, pendingCorrelation } from '../base/runtime/tracing';
 import type { ApprovalId, PersonId } from '../base/shared/brand';
 import { lazily } from '../base/shared/lazily';
 import { alongside } from '../base/shared/parallel';
@@ -14,9 +14,9 @@ import { noteLeftOut } from '../messaging/delivery/history/left-out';
 import { redrawAll, redrawRows } from '../messaging/delivery/sending/redraw-all';
 import { outdates } from './core/content/outdated';
 import { isDirect } from './core/direct';
+import { awaitsRevision } from './core/editors/edit-state';
 import type { ApprovalEvent } from './core/event';
 import type { Approval } from './core/model';
-import { awaitsRevision } from './core/turns/edit-state';
 import { scriptVerdictOf } from './core/verdict/for-scripts';
 import { labelsOfSeries } from './core/verdict/label-state';
 import { isCausedByEdit, turnOf } from './crowd-pace';
@@ -87,7 +87,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
   const { clock, log, approvals, loadApprovals, upkeep, answers, delegations } = services;
   const publish = createPublisher(services);
 
-  /** Turns events into notifications and webhook events. The ledger then writes their audit entries. */
+  /** Turns events into notifications and webhook events. `announce` then writes their audit entries. */
   async function dispatchEvents(stored: StoredApproval, outbox: Outbox, loadListed: LoadListed): Promise<void> {
     const { state: approval } = stored;
     // Webhooks and routing rules are read after the record, so that all that were saved before the events hear of them.

@@ -1,5 +1,5 @@
-import { queueKeptTask } from '../base/ledger/background/kept-tasks';
 import type { StoreRef } from '../base/ports';
+import { queueKeptTask } from '../base/runtime/background/kept-tasks';
 import type { ApprovalId } from '../base/shared/brand';
 import type { RecordNotifier } from '../messaging/delivery/services';
 import { notificationKey } from '../messaging/delivery/store';

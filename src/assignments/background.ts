@@ -1,6 +1,6 @@
-import { clickedRowKey } from '../base/ledger/submission';
-import type { BulkKind, TaskHandler } from '../base/ledger/task';
 import type { StoreRef } from '../base/ports';
+import { clickedRowKey } from '../base/runtime/submission';
+import type { BulkKind, TaskHandler } from '../base/runtime/task';
 import { toAccountId } from '../base/shared/brand';
 import type { ProductListener } from '../features/module';
 import { mayChange } from '../site/subjects/core/edit';

@@ -1,8 +1,8 @@
-import { createAudit } from '../base/ledger/audit';
-import { createRecords, type OutboxEntry } from '../base/ledger/record';
-import { createRelay } from '../base/ledger/relay';
-import type { Reads } from '../base/ledger/shared-reads';
 import type { Ports } from '../base/ports';
+import { createAudit } from '../base/runtime/audit';
+import { createRecords, type OutboxEntry } from '../base/runtime/record';
+import { createRelay } from '../base/runtime/relay';
+import type { Reads } from '../base/runtime/shared-reads';
 import { describeError, PermanentError } from '../base/shared/errors';
 import { lazily, lazilyFor } from '../base/shared/lazily';
 import type { Publish } from '../features/webhooks/publish';

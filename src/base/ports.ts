@@ -6,7 +6,7 @@ export type TimeLimit = { readonly startedAt: Instant; readonly endsAt: Instant 
 
 export interface Clock {
   now(): Instant;
-  /** When this invocation began, and when Forge ends it. Only `ledger/time-left.ts` reads it. */
+  /** When this invocation began, and when Forge ends it. Only `runtime/time-left.ts` reads it. */
   readonly timeLimit: TimeLimit;
 }
 
@@ -74,7 +74,7 @@ type LeaseDocumentName =
   | `refused-assignees:${string}`
   | `outage:${'slack' | 'mail' | 'webhooks' | 'jira' | 'confluence'}`;
 
-/** Where a document is stored (`ledger/define-document.ts`). */
+/** Where a document is stored (`runtime/define-document.ts`). */
 export type DocumentRef =
   | { readonly entity: 'lease'; readonly key: LeaseDocumentName }
   | { readonly entity: Exclude<EntityName, 'lease'>; readonly key: string };
@@ -156,7 +156,7 @@ export interface Store {
 
 declare const defined: unique symbol;
 
-/** Only a task definition (`ledger/task.ts`) can create this type, so a misspelled task doesn't compile. */
+/** Only a task definition (`runtime/task.ts`) can create this type, so a misspelled task doesn't compile. */
 export type CommandTask = { readonly [defined]: true };
 
 /**

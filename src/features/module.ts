@@ -1,8 +1,8 @@
 import type { Config } from '../base/config';
-import type { ChangeDescriber, VersionComparer } from '../base/ledger/change-log';
-import type { Reads } from '../base/ledger/shared-reads';
-import type { TaskHandler } from '../base/ledger/task';
 import type { Host, ProductApi, RecordEntity, StoreRef } from '../base/ports';
+import type { ChangeDescriber, VersionComparer } from '../base/runtime/change-log';
+import type { Reads } from '../base/runtime/shared-reads';
+import type { TaskHandler } from '../base/runtime/task';
 import type { AccountId, Instant, PersonId } from '../base/shared/brand';
 import type { Confluence } from '../clients/atlassian/confluence/confluence';
 import type { Quota } from '../clients/atlassian/quota';

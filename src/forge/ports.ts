@@ -60,7 +60,7 @@ async function noteStoreLimit(ports: Ports, inTime: InTime): Promise<void> {
   // Health counts the minutes of the clock, so each of them needs its own sample.
   const minute = Math.floor(ports.clock.now() / MINUTE_MS);
   if ((await ports.countInMinute(`store limit ${minute}`)) > 1) return;
-  const { saveHealthSample } = await import('../base/ledger/samples');
+  const { saveHealthSample } = await import('../base/runtime/samples');
   // Retries go out at once, because Slack may be waiting for an answer.
   const skipWait: Wait = async () => {};
   const store = createForgeStore({ wait: skipWait, inTime });

@@ -1,7 +1,7 @@
 import api, { assumeTrustedRoute, NeedsAuthenticationError } from '@forge/api';
-import { timeForCall } from '../base/ledger/time-left';
-import { currentCorrelation } from '../base/ledger/tracing';
 import type { Ports, Product, ProductApi, ProductRequest, ProductResponse } from '../base/ports';
+import { timeForCall } from '../base/runtime/time-left';
+import { currentCorrelation } from '../base/runtime/tracing';
 import { OutOfTimeError, TooSlowError, UnansweredWriteError, UnavailableError } from '../base/shared/errors';
 import { parseJson, withDeadline } from '../base/shared/http-answer';
 import { isWrite } from '../clients/atlassian/operations';

@@ -1,5 +1,4 @@
 import { Filter, FilterConditions, ForgeKvsAPIError, kvs, Sort, WhereConditions } from '@forge/kvs';
-import { withIndexDefaults } from '../base/ledger/document';
 import {
   ENTITY_TTL_SECONDS,
   type EntityName,
@@ -11,6 +10,7 @@ import {
   type StoreRef,
   type Wait,
 } from '../base/ports';
+import { withIndexDefaults } from '../base/runtime/document';
 import {
   KeyNotReadError,
   PermanentError,

@@ -1,5 +1,5 @@
 import { SWEEP_SOURCES } from '../app/sweep';
-import { createSweep } from '../base/ledger/sweep';
+import { createSweep } from '../base/runtime/sweep';
 import { createForgePorts } from './ports';
 
 export async function runSweep(): Promise<{ statusCode: number }> {

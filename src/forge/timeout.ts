@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
-import { timeForForgeCall } from '../base/ledger/time-left';
 import type { Clock } from '../base/ports';
+import { timeForForgeCall } from '../base/runtime/time-left';
 import { TransientError } from '../base/shared/errors';
 import { withDeadline } from '../base/shared/http-answer';
 

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import type { App } from '../app';
-import { withReceipt } from '../base/ledger/tracing';
 import type { WebTriggerKey } from '../base/ports';
+import { withReceipt } from '../base/runtime/tracing';
 import { describeError, InvalidInputError } from '../base/shared/errors';
 import { parseOrThrow } from '../base/shared/parse';
 import { openInvocation } from './invocation';

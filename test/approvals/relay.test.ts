@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { relayApproval } from '../../src/approvals/relay';
-import { toEntry } from '../../src/base/ledger/audit';
-import { createRelay } from '../../src/base/ledger/relay';
+import { toEntry } from '../../src/base/runtime/audit';
+import { createRelay } from '../../src/base/runtime/relay';
 import { TransientError } from '../../src/base/shared/errors';
-import { type Counters, command, count, givenCounter, type StoredCounter } from '../base/ledger/counters';
+import { type Counters, command, count, givenCounter, type StoredCounter } from '../base/runtime/counters';
 import { fakeLog } from '../support/fake-ports';
 
 /** Relays the record, and returns the sequence numbers of each batch that it announced. */

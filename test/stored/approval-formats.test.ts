@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { hasChangedSinceDecision, hasConsentToOtherContent } from '../../src/approvals/core/approval';
 import { closingContent } from '../../src/approvals/core/content/page-versions';
+import { editNewsAfter } from '../../src/approvals/core/editors/edit-news';
 import type { Approval, Step } from '../../src/approvals/core/model';
-import { editNewsAfter } from '../../src/approvals/core/turns/edit-news';
 import { overrulerOf } from '../../src/approvals/core/verdict/verdict';
 import { pauseText } from '../../src/approvals/core/words';
 import { planEditNews } from '../../src/approvals/notify/planning/edit-news';

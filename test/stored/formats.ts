@@ -18,7 +18,7 @@ export const PIN_FILE = join(import.meta.dirname, 'formats.jsonl');
 /** What these files store is a cache or a lock: Baton can do without it, so an older version may lose a member. */
 const EXEMPT = [
   'assignments/definition/assignable.ts',
-  'base/ledger/lease.ts',
+  'base/runtime/lease.ts',
   'features/slack-setup/oauth-attempts.ts',
   'messaging/bridge/events.ts',
   'messaging/delivery/channel-pace.ts',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { editRenewalAt } from '../../src/approvals/core/turns/edit-renewal';
+import { editRenewalAt } from '../../src/approvals/core/editors/edit-renewal';
 import { plan } from '../../src/approvals/notify/planning/plan';
 import { approvalCodec } from '../../src/approvals/store/store';
 import { createNotificationStore } from '../../src/messaging/delivery/store';

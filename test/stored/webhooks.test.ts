@@ -5,7 +5,7 @@ import { scriptVerdictOf } from '../../src/approvals/core/verdict/for-scripts';
 import { APPROVAL_EVENTS, approvalPublication } from '../../src/approvals/notify/webhook-events';
 import { ASSIGNMENT_EVENTS, assignmentPublication } from '../../src/assignments/notify/webhook-events';
 import type { AssignmentEvent } from '../../src/assignments/schema/event-schema';
-import type { OutboxEntry } from '../../src/base/ledger/record';
+import type { OutboxEntry } from '../../src/base/runtime/record';
 import { toApprovalId } from '../../src/base/shared/brand';
 import { ok } from '../../src/base/shared/result';
 import { createBodyBuilder, testEventBody } from '../../src/features/webhooks/body';

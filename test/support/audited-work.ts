@@ -1,5 +1,5 @@
 import type { SandboxOptions } from '../../sandbox/sandbox';
-import { toAuditWrite } from '../../src/base/ledger/audit';
+import { toAuditWrite } from '../../src/base/runtime/audit';
 import { fillStore } from './fill-store';
 import { accepted, PEOPLE, type Story } from './story';
 import { openWorkStory, type WorkStory } from './work-story';

@@ -10,7 +10,7 @@ import type {
   Vote,
 } from '../../src/approvals/core/definition';
 import type { DecisionKind } from '../../src/approvals/core/model';
-import type { Receipt } from '../../src/base/ledger/submission';
+import type { Receipt } from '../../src/base/runtime/submission';
 import {
   type AccountId,
   type PersonId,

@@ -9,8 +9,8 @@ import {
   checkValue,
   MAX_VALUE_BYTES,
 } from '../../sandbox/forge/kvs/values';
-import { withIndexDefaults } from '../../src/base/ledger/document';
 import type { Clock, EntityName, EntityQuery, EntityValue, EntityWrite, Store, StoreRef } from '../../src/base/ports';
+import { withIndexDefaults } from '../../src/base/runtime/document';
 import { PermanentError } from '../../src/base/shared/errors';
 
 export type StoreCall = { readonly operation: keyof Store; readonly keys: readonly string[] };

@@ -8,7 +8,7 @@ import { seatOf } from '../../src/approvals/core/steps/seat';
 import type { ApprovalTransition } from '../../src/approvals/core/transition';
 import { approvalView } from '../../src/approvals/notify/hidden';
 import { decisionAwaited, type WaitingApproval, waitingView } from '../../src/approvals/notify/inbox';
-import type { StoredRecord } from '../../src/base/ledger/record';
+import type { StoredRecord } from '../../src/base/runtime/record';
 import {
   type AccountId,
   type Instant,

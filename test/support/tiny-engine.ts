@@ -1,14 +1,14 @@
 import * as z from 'zod/mini';
-import { toEntry as toAuditEntry } from '../../src/base/ledger/audit';
+import type { Ports } from '../../src/base/ports';
+import { toEntry as toAuditEntry } from '../../src/base/runtime/audit';
 import {
   type Codec,
   type CommandId,
   createRecords,
   oldestPendingAt,
   type StoredRecord,
-} from '../../src/base/ledger/record';
-import { createRelay } from '../../src/base/ledger/relay';
-import type { Ports } from '../../src/base/ports';
+} from '../../src/base/runtime/record';
+import { createRelay } from '../../src/base/runtime/relay';
 import { answered, refused as refusedCall } from '../../src/base/shared/answer';
 import { type AccountId, type Instant, type PersonId, toAccountId, toPersonId } from '../../src/base/shared/brand';
 import { entryOf } from '../../src/base/shared/parse';

@@ -4,7 +4,7 @@ import { hasStaleListings } from '../../src/approvals/core/verdict/series';
 import { createApproverLookup } from '../../src/approvals/process/approver-lookup';
 import { createApprovalUpkeep } from '../../src/approvals/process/upkeep';
 import type { Approvals } from '../../src/approvals/store/approvals';
-import type { CommandId } from '../../src/base/ledger/record';
+import type { CommandId } from '../../src/base/runtime/record';
 import type { AccountId, ApprovalId } from '../../src/base/shared/brand';
 import { err, ok } from '../../src/base/shared/result';
 import { createRights } from '../../src/site/subjects/access/rights';

@@ -6,6 +6,7 @@ import { withEdit } from './content/edit-log';
 import { withExcusedFiles } from './content/new-files';
 import { writtenFields } from './content/own-writes';
 import { withQuotedPeople } from './content/quoted-people';
+import { recordEditsWhileOpen, soleAuthorOf } from './editors/editors';
 import type { StaffCommand, SubjectReading } from './fresh';
 import type { Approval } from './model';
 import { withUndoLock } from './offers/undo-lock';
@@ -14,7 +15,6 @@ import { mustStartOver } from './steps/foreign-seats';
 import { withUnnamedSeats } from './steps/outsiders';
 import { fieldsWithApprovedValues } from './table/coverage';
 import type { ApprovalTransition } from './transition';
-import { recordEditsWhileOpen, soleAuthorOf } from './turns/editors';
 import { syncTurns } from './turns/sync-turns';
 
 /**

@@ -3,13 +3,13 @@ import { err, ok, type Result } from '../../base/shared/result';
 import type { ApprovalRefusal } from './command';
 import { isShownToCustomer } from './customer';
 import { isDirect } from './direct';
+import { isRespondingEditor, mayTakeOver } from './editors/edit-state';
+import { realRequestersOf } from './editors/passive-editors';
+import { mayVouch } from './editors/vouching';
 import type { AdminRole, Approval, CommandCaller } from './model';
 import { inScope } from './scope';
 import { actingRequester, requestersOf } from './steps/stand-in';
 import { hasNoSeat } from './steps/vacancies';
-import { isRespondingEditor, mayTakeOver } from './turns/edit-state';
-import { realRequestersOf } from './turns/passive-editors';
-import { mayVouch } from './turns/vouching';
 
 /**
  * Says who may manage an approval, such as by cancelling it or adding an approver. A caller can have several roles, and

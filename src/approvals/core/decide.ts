@@ -22,8 +22,6 @@ import { syncReporter } from './commands/sync-reporter';
 import { syncSharing } from './commands/sync-sharing';
 import { noteAccess, noteClosed, syncSubject } from './commands/sync-subject';
 import { withdraw } from './commands/withdraw';
-import { followSparedPeople } from './cover/follow-spared';
-import { withLookupsForUncoveredSeats } from './cover/uncovered-seats';
 import { trackTimers } from './deadlines/late-timers';
 import { startRestartReminders } from './deadlines/overdue-reminders';
 import { tick } from './deadlines/tick';
@@ -32,6 +30,8 @@ import { updateSilencePeriods } from './steps/round';
 import { noteRowObjections } from './table/row-objections';
 import { type ApprovalCommandTime, type ApprovalTransition, andThen } from './transition';
 import { endEditRenewal, makeDormant } from './turns/commands';
+import { followSparedPeople } from './whom-to-ask/follow-spared';
+import { withLookupsForUncoveredSeats } from './whom-to-ask/uncovered-seats';
 
 /** Applies one command. Pure: the same approval, command and instant always give the same transition or refusal. */
 export function decide(

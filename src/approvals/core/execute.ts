@@ -8,6 +8,7 @@ import { withFilesOfDecision } from './content/late-files';
 import { hasSeen, seenFiles } from './content/seen';
 import { customerAsksOf } from './customer-asks';
 import { decide } from './decide';
+import { withoutIdleEditor } from './editors/last-editor';
 import type { ApprovalEvent } from './event';
 import type { FreshApprovalFacts } from './fresh';
 import type { Approval, CommandCaller } from './model';
@@ -17,7 +18,6 @@ import { keepsSeat } from './steps/merge-approvers';
 import { hasSayIn } from './steps/replaceable';
 import { areApproversHidden, isConsent } from './steps/steps';
 import type { ApprovalTransition } from './transition';
-import { withoutIdleEditor } from './turns/last-editor';
 
 /**
  * Applies a person's command. The approval must already be up to date with `fresh`. Some checks follow `decide`,

@@ -1,4 +1,4 @@
-import type { Submission } from '../../base/ledger/submission';
+import type { Submission } from '../../base/runtime/submission';
 import { type AccountId, type Instant, isExternal, type PersonId } from '../../base/shared/brand';
 import type { SlackCommand } from '../schema/submission-schema';
 import { may, mayAnswer } from './authority';

@@ -1,7 +1,6 @@
 import type { Instant } from '../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
 import { currentContent, renewsValidApproval } from './approval';
-import { needsSparedPeople, peopleToSpare } from './cover/spared-people';
 import type { ApprovalEvent } from './event';
 import type {
   Approval,
@@ -30,6 +29,7 @@ import {
   toOpenStep,
 } from './steps/steps';
 import { tiedIn } from './steps/vote';
+import { needsSparedPeople, peopleToSpare } from './whom-to-ask/spared-people';
 
 /**
  * The moves that all commands share: opening and closing steps, and closing the approval. Each returns a transition,

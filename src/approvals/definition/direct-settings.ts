@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import type { ChangeLogPorts } from '../../base/ledger/change-log';
-import { defineDocument, type Versioned } from '../../base/ledger/define-document';
+import type { ChangeLogPorts } from '../../base/runtime/change-log';
+import { defineDocument, type Versioned } from '../../base/runtime/define-document';
 import type { AccountId } from '../../base/shared/brand';
 import type { DeepReadonly } from '../../base/shared/parse';
 import type { DirectSettings } from '../core/direct';

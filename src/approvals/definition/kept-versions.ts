@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { type ChangeLogPorts, changeWrites } from '../../base/ledger/change-log';
 import type { EntityWrite, Store } from '../../base/ports';
+import { type ChangeLogPorts, changeWrites } from '../../base/runtime/change-log';
 import type { AccountId, DefinitionId } from '../../base/shared/brand';
 import { withoutNewer } from '../../base/shared/newer-rows';
 import { readOrThrow } from '../../base/shared/parse';

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { defineDocument, sequenceOf } from '../../base/ledger/define-document';
-import { retryOnConflict } from '../../base/ledger/document';
 import type { EntityWrite, Store } from '../../base/ports';
+import { defineDocument, sequenceOf } from '../../base/runtime/define-document';
+import { retryOnConflict } from '../../base/runtime/document';
 import { type DefinitionId, toDefinitionId } from '../../base/shared/brand';
 import { lazilyFor } from '../../base/shared/lazily';
 import { normalizeText, normalizeUnicode } from '../../base/shared/names';

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { defineDocument } from '../../base/ledger/define-document';
 import type { EntityWrite, Store, StoreRef } from '../../base/ports';
+import { defineDocument } from '../../base/runtime/define-document';
 import { type DefinitionId, toDefinitionId } from '../../base/shared/brand';
 import { type DeepReadonly, readOrThrow } from '../../base/shared/parse';
 import { isSameJson } from '../../base/shared/same-json';

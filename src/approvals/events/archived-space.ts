@@ -1,7 +1,7 @@
 import type * as z from 'zod/mini';
-import { runChainStep } from '../../base/ledger/background/chain';
-import { type KeptTaskPorts, queueKeptTask } from '../../base/ledger/background/kept-tasks';
-import { isTimeUp } from '../../base/ledger/time-left';
+import { runChainStep } from '../../base/runtime/background/chain';
+import { type KeptTaskPorts, queueKeptTask } from '../../base/runtime/background/kept-tasks';
+import { isTimeUp } from '../../base/runtime/time-left';
 import type { ArchivedSpaces } from '../../site/subjects/archived-spaces';
 import { archiveOfSpace, type SpaceRef } from '../../site/subjects/core/archives';
 import { awaitsUnarchiving } from '../core/approval';

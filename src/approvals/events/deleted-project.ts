@@ -1,7 +1,7 @@
 import type * as z from 'zod/mini';
-import { runChainStep } from '../../base/ledger/background/chain';
-import { queryPages } from '../../base/ledger/paging';
 import type { Ports, Store } from '../../base/ports';
+import { runChainStep } from '../../base/runtime/background/chain';
+import { queryPages } from '../../base/runtime/paging';
 import { inSequence } from '../../base/shared/parallel';
 import { isInSpace } from '../../site/subjects/core/spaces';
 import type { Approval } from '../core/model';

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod/mini';
-import { INDEX_LAG_SECONDS } from '../../base/ledger/alarm';
-import { taskDelaySeconds } from '../../base/ledger/judge';
-import { isTimeUp } from '../../base/ledger/time-left';
 import type { Ports, StoreRef } from '../../base/ports';
+import { INDEX_LAG_SECONDS } from '../../base/runtime/alarm';
+import { taskDelaySeconds } from '../../base/runtime/judge';
+import { isTimeUp } from '../../base/runtime/time-left';
 import type { Instant } from '../../base/shared/brand';
 import { MINUTE_MS } from '../../base/shared/durations';
 import { describeError, OutOfTimeError, PausedError } from '../../base/shared/errors';

@@ -1,6 +1,6 @@
 import type * as z from 'zod/mini';
-import { type OptionalCall, observeRefusal } from '../../base/ledger/observations';
 import type { Ports } from '../../base/ports';
+import { type OptionalCall, observeRefusal } from '../../base/runtime/observations';
 import { describeError, PermanentError } from '../../base/shared/errors';
 import { inChunks, inSequence } from '../../base/shared/parallel';
 import type { Quota } from '../../clients/atlassian/quota';

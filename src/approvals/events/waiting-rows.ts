@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import { isSet, retryOnConflict, writeNext } from '../../base/ledger/document';
-import { queryPages } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
+import { isSet, retryOnConflict, writeNext } from '../../base/runtime/document';
+import { queryPages } from '../../base/runtime/paging';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import { withoutNewer } from '../../base/shared/newer-rows';

@@ -1,4 +1,4 @@
-import { isTimeUp } from '../../base/ledger/time-left';
+import { isTimeUp } from '../../base/runtime/time-left';
 import { type AccountId, toApprovalId } from '../../base/shared/brand';
 import { unlessRefused } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
@@ -9,9 +9,9 @@ import type { SubjectState } from '../../site/subjects/core/model';
 import { pageFacts } from '../../site/subjects/reading/confluence-page';
 import type { Staffing } from '../core/command';
 import { start } from '../core/commands/start';
-import { neededStaffing } from '../core/cover/instead';
 import type { Definition } from '../core/definition';
 import type { Approval, ExcludedPerson, Step } from '../core/model';
+import { neededStaffing } from '../core/whom-to-ask/instead';
 import { problemOf, testRule } from '../process/dry-run';
 import type { ApprovalServices } from '../services';
 import { dryRunProblemText } from '../views/dry-run-view';

@@ -1,6 +1,6 @@
-import type { Versioned } from '../../base/ledger/define-document';
-import { queryPages } from '../../base/ledger/paging';
 import type { Store } from '../../base/ports';
+import type { Versioned } from '../../base/runtime/define-document';
+import { queryPages } from '../../base/runtime/paging';
 import type { Instant } from '../../base/shared/brand';
 import { hourOf } from '../../base/shared/durations';
 import { withoutNewer } from '../../base/shared/newer-rows';

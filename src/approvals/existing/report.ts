@@ -1,4 +1,4 @@
-import type { ChangeLine } from '../../base/ledger/change-log';
+import type { ChangeLine } from '../../base/runtime/change-log';
 import { plural } from '../../base/shared/format';
 import type { Notifier, Snapshot } from '../../messaging/core/notifier';
 import type { RecordHistory } from '../../messaging/delivery/describe';

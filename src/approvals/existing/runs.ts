@@ -1,5 +1,5 @@
-import { changeWrites } from '../../base/ledger/change-log';
-import { retryOnConflict } from '../../base/ledger/document';
+import { changeWrites } from '../../base/runtime/change-log';
+import { retryOnConflict } from '../../base/runtime/document';
 import type { AccountId, DefinitionId } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';

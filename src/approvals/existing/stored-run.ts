@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { defineDocument } from '../../base/ledger/define-document';
+import { defineDocument } from '../../base/runtime/define-document';
 import { toAccountId, toDefinitionId } from '../../base/shared/brand';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { RUN_STATE } from '../definition/definition-codec';

@@ -1,5 +1,5 @@
-import { describeRefusal } from '../../base/ledger/tracing';
 import type { Log } from '../../base/ports';
+import { describeRefusal } from '../../base/runtime/tracing';
 import type { Instant, PersonId } from '../../base/shared/brand';
 import {
   ConflictError,

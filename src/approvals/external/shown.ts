@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { createAudit } from '../../base/ledger/audit';
-import { createCache } from '../../base/ledger/cache';
 import type { Log } from '../../base/ports';
+import { createAudit } from '../../base/runtime/audit';
+import { createCache } from '../../base/runtime/cache';
 import type { PersonId } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';

@@ -1,4 +1,4 @@
-import type { AuditEntry } from '../../base/ledger/audit';
+import type { AuditEntry } from '../../base/runtime/audit';
 import { toApprovalId } from '../../base/shared/brand';
 import type { DescriberFor, Description, EngineAudit } from '../../features/audit/engine';
 import type { SubjectKey } from '../../site/subjects/core/model';

@@ -2,9 +2,9 @@ import { isExternal, type PersonId } from '../../base/shared/brand';
 import { list } from '../../base/shared/format';
 import { isUnnamedStep } from '../../base/shared/steps/step-names';
 import type { LaterRequest, LaterRequests, LaterSearch } from '../../features/history/engine';
+import { isAskedAsEditor } from '../core/editors/asked-editors';
 import type { Approval, Step } from '../core/model';
 import { currentApprovers, exclusionReason, groupsOf, isPassed, readersOf } from '../core/steps/steps';
-import { isAskedAsEditor } from '../core/turns/asked-editors';
 import type { ApprovalServices } from '../services';
 
 /** History also shows the requests that are still to come, which explains why someone has no message yet. */

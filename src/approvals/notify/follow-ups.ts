@@ -4,13 +4,13 @@ import { type Notification, ownTopicOf } from '../../messaging/core/model';
 import { ARCHIVE_NAMES } from '../../site/subjects/core/archives';
 import { questionAt } from '../core/commands/questions';
 import { isDirect } from '../core/direct';
+import { awaitsCancelling, mayVouch } from '../core/editors/vouching';
 import type { Approval, Step } from '../core/model';
 import { requestAgainOffer } from '../core/offers/offers';
 import { isVetoed } from '../core/steps/quorum';
 import { awaitedIn, awaitsModerator, isEveryoneAway } from '../core/steps/vote';
 import type { ApprovalTurn, TurnTask } from '../core/turns/turn';
 import { instructionFor } from '../core/turns/turn-rules';
-import { awaitsCancelling, mayVouch } from '../core/turns/vouching';
 import { stuckCauseIn } from '../core/turns/wait-state';
 import {
   cancelReplacedText,

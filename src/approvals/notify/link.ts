@@ -1,6 +1,6 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
-import { createSigningKey } from '../../base/ledger/signing-key';
 import type { Ports } from '../../base/ports';
+import { createSigningKey } from '../../base/runtime/signing-key';
 import { type ApprovalId, type Instant, type PersonId, toApprovalId } from '../../base/shared/brand';
 import type { Notification } from '../../messaging/core/model';
 import { keepsWaiting } from '../core/deadlines/overdue';

@@ -15,6 +15,8 @@ import {
   lateFilesOf,
   mayStillBeAttached,
 } from '../core/content/late-files';
+import { excludesEditors } from '../core/editors/edit-state';
+import { needsEveryEditor } from '../core/editors/editors';
 import type { Approval, DecisionKind } from '../core/model';
 import { currentDecisionsOf } from '../core/steps/decisions';
 import {
@@ -26,8 +28,6 @@ import {
 } from '../core/steps/remarks';
 import type { Seat } from '../core/steps/seat';
 import { isConsent } from '../core/steps/steps';
-import { excludesEditors } from '../core/turns/edit-state';
-import { needsEveryEditor } from '../core/turns/editors';
 import { DECIDED } from '../core/words';
 import { comparedParts } from './words/compared';
 import { shortFileName } from './words/files';

@@ -18,10 +18,10 @@ import { openQuestionsOf, questionsOpenAtDeadline } from '../core/commands/quest
 import { seenInQuote, seenInRequest } from '../core/content/seen';
 import type { PortalReply } from '../core/customer-asks';
 import { isDirect } from '../core/direct';
+import { realRequestersOf } from '../core/editors/passive-editors';
 import type { Approval } from '../core/model';
 import { chosenFor } from '../core/steps/chosen';
 import { withRowLabels } from '../core/table/labels';
-import { realRequestersOf } from '../core/turns/passive-editors';
 import { findArchivedDefinitions } from '../definition/archived';
 import type { Definitions } from '../definition/definitions';
 import { customerCommentOf, renderCustomerComment } from './customer-comments';

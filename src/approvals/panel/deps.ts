@@ -1,5 +1,5 @@
-import type { Audit } from '../../base/ledger/audit';
 import type { Clock } from '../../base/ports';
+import type { Audit } from '../../base/runtime/audit';
 import type { AccountId } from '../../base/shared/brand';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../clients/atlassian/jira/jira';

@@ -1,4 +1,4 @@
-import { isTimeUp } from '../../base/ledger/time-left';
+import { isTimeUp } from '../../base/runtime/time-left';
 import { type Answer, answered } from '../../base/shared/answer';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { TransientError } from '../../base/shared/errors';

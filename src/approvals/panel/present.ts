@@ -1,4 +1,4 @@
-import { createAudit } from '../../base/ledger/audit';
+import { createAudit } from '../../base/runtime/audit';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { TransientError } from '../../base/shared/errors';

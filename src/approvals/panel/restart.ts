@@ -4,12 +4,12 @@ import { fingerprintOf, fingerprintWithSameScheme } from '../../site/subjects/co
 import type { SubjectState } from '../../site/subjects/core/model';
 import { start } from '../core/commands/start';
 import type { Definition } from '../core/definition';
+import { askedAgainBy, leavesNoApprover } from '../core/editors/asking-editors';
+import { editMarkOf, hasRead, mayVouch } from '../core/editors/vouching';
 import type { Approval } from '../core/model';
 import { restartRefusal } from '../core/offers/restart-check';
 import { type CarriedOver, carriedOver } from '../core/steps/chosen';
-import { askedAgainBy, leavesNoApprover } from '../core/turns/asking-editors';
 import { hasSharedTurn, restartedBy, turnRequestIdOf, withPeopleOf } from '../core/turns/next-request';
-import { editMarkOf, hasRead, mayVouch } from '../core/turns/vouching';
 import { restartsOnce } from '../core/verdict/follow-up';
 import type { RefusalReason } from '../notify/words/refusals';
 import { itemOf } from '../notify/words/status';

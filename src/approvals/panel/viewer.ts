@@ -7,10 +7,10 @@ import { type ShownSubject, type Subject, subjectRef } from '../../site/subjects
 import type { Viewer } from '../../site/subjects/viewer';
 import { isDeleted } from '../core/approval';
 import { hasUncheckedVersion } from '../core/content/deleted-versions';
+import { editorsOf } from '../core/editors/edit-state';
 import type { Approval } from '../core/model';
 import { requestersOf } from '../core/steps/stand-in';
 import { deciderOf, isDelegate } from '../core/steps/steps';
-import { editorsOf } from '../core/turns/edit-state';
 import { turnsOf } from '../core/turns/turns';
 import type { StoredApproval } from '../store/store';
 import type { InboxEntry } from '../views/contract';

@@ -1,5 +1,5 @@
-import type { Reads } from '../../base/ledger/shared-reads';
 import type { Store } from '../../base/ports';
+import type { Reads } from '../../base/runtime/shared-reads';
 import { answered } from '../../base/shared/answer';
 import type { AccountId, DefinitionId } from '../../base/shared/brand';
 import { inSequence } from '../../base/shared/parallel';

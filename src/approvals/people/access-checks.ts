@@ -1,5 +1,5 @@
 import type * as z from 'zod/mini';
-import { queueKeptTask } from '../../base/ledger/background/kept-tasks';
+import { queueKeptTask } from '../../base/runtime/background/kept-tasks';
 import { loadRequests, recheckAccess } from '../../messaging/delivery/hiding/lost-access';
 import type { ApprovalServices } from '../services';
 import { accessCheckTask } from '../store/tasks';

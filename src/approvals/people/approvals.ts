@@ -6,6 +6,7 @@ import { createViewerNames } from '../../site/subjects/access/viewer-names';
 import { type InvolvedPeople, subjectRef } from '../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../core/command';
 import { passesOnRequester } from '../core/commands/replace';
+import { withoutIdleEditor } from '../core/editors/last-editor';
 import type { Approval } from '../core/model';
 import {
   dependsOn,
@@ -16,7 +17,6 @@ import {
   passesOnApprover,
 } from '../core/steps/replaceable';
 import { actingRequester, requestersOf } from '../core/steps/stand-in';
-import { withoutIdleEditor } from '../core/turns/last-editor';
 import { isTurnAbandoned } from '../core/turns/passing-on';
 import { passableTurnsOf } from '../core/turns/turns';
 import type { RefusedCall } from '../process/upkeep';

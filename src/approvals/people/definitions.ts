@@ -1,4 +1,4 @@
-import { retryOnConflict } from '../../base/ledger/document';
+import { retryOnConflict } from '../../base/runtime/document';
 import { type AccountId, toDefinitionId } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
 import { unlessRefused } from '../../base/shared/errors';

@@ -3,9 +3,9 @@ import { lazilyFor } from '../../base/shared/lazily';
 import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { Staffing } from '../core/command';
-import { peopleToSpare } from '../core/cover/spared-people';
 import type { Approval, Step } from '../core/model';
 import { areEnough } from '../core/steps/quorum';
+import { peopleToSpare } from '../core/whom-to-ask/spared-people';
 
 /** A lookup has to end in time. People beyond this number count as having access. */
 const MAX_CHECKED = 20;

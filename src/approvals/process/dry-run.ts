@@ -10,8 +10,6 @@ import type { Subject, SubjectFacts, SubjectState } from '../../site/subjects/co
 import type { MarkMissing } from '../../site/subjects/fields/missing-fields';
 import type { Staffing } from '../core/command';
 import { start } from '../core/commands/start';
-import { neededStaffing } from '../core/cover/instead';
-import { withoutSparedPeople } from '../core/cover/spared-people';
 import type { Definition } from '../core/definition';
 import type { DryRun, DryRunProblem, DryRunStep } from '../core/dry-run';
 import type { Approval, Step } from '../core/model';
@@ -22,6 +20,8 @@ import type { RequesterChoices } from '../core/steps/chosen';
 import { quorumResultOf, seatsOnOpening } from '../core/steps/quorum';
 import { uncoveredAbsenceOf } from '../core/steps/stand-in';
 import { exclusionReason, groupsOf, toOpenStep } from '../core/steps/steps';
+import { neededStaffing } from '../core/whom-to-ask/instead';
+import { withoutSparedPeople } from '../core/whom-to-ask/spared-people';
 import type { Confinement } from '../definition/space/confinement';
 import { type RuleResult, rulePreviewText } from '../notify/words/rule';
 import { stepConditionText } from '../notify/words/step-condition';

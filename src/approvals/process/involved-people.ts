@@ -1,8 +1,8 @@
 import { isExternal } from '../../base/shared/brand';
 import type { InvolvedPeople, SubjectState } from '../../site/subjects/core/model';
 import { UNKNOWN_ACCOUNT } from '../../site/subjects/reading/field-value';
+import { withoutIdleEditor } from '../core/editors/last-editor';
 import type { Approval, Step } from '../core/model';
-import { withoutIdleEditor } from '../core/turns/last-editor';
 
 /** The people whom a step may exclude. While Jira can't name the reporter or assignee, the last known one stays. */
 export function involvedIn(approval: Approval, { barred = [] }: Step, state: SubjectState): InvolvedPeople {

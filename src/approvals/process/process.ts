@@ -1,7 +1,7 @@
-import { retryOnConflict } from '../../base/ledger/document';
-import { type Cause, type CommandId, correlationAfter } from '../../base/ledger/record';
-import { causedBy } from '../../base/ledger/tracing';
 import type { Clock, Log } from '../../base/ports';
+import { retryOnConflict } from '../../base/runtime/document';
+import { type Cause, type CommandId, correlationAfter } from '../../base/runtime/record';
+import { causedBy } from '../../base/runtime/tracing';
 import type { Instant, PersonId } from '../../base/shared/brand';
 import { describeError, PermanentError } from '../../base/shared/errors';
 import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';

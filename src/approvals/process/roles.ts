@@ -1,5 +1,5 @@
-import type { CommandId } from '../../base/ledger/record';
 import type { Store } from '../../base/ports';
+import type { CommandId } from '../../base/runtime/record';
 import { lazily, lazilyFor } from '../../base/shared/lazily';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../clients/atlassian/jira/jira';

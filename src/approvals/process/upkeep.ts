@@ -1,9 +1,9 @@
-import { LOOK_AHEAD_MS } from '../../base/ledger/alarm';
-import { type KeptTaskPorts, queueKeptTask } from '../../base/ledger/background/kept-tasks';
-import { delayClicks } from '../../base/ledger/delayed-clicks';
-import { retryAt } from '../../base/ledger/judge';
-import type { CommandId } from '../../base/ledger/record';
 import type { TaskQueue } from '../../base/ports';
+import { LOOK_AHEAD_MS } from '../../base/runtime/alarm';
+import { type KeptTaskPorts, queueKeptTask } from '../../base/runtime/background/kept-tasks';
+import { delayClicks } from '../../base/runtime/delayed-clicks';
+import { retryAt } from '../../base/runtime/judge';
+import type { CommandId } from '../../base/runtime/record';
 import type { AccountId, ApprovalId, Instant } from '../../base/shared/brand';
 import { MAX_DELAY_SECONDS } from '../../base/shared/durations';
 import {

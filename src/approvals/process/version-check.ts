@@ -13,7 +13,7 @@ import {
   type VersionDeletion,
   type VersionStamp,
 } from '../core/content/deleted-versions';
-import { MAX_EDITORS } from '../core/turns/edit-state';
+import { MAX_EDITORS } from '../core/editors/edit-state';
 import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
 

@@ -6,7 +6,7 @@ import {
   optionalNumber,
   optionalText,
   optionalTrue,
-} from '../../base/ledger/schema-parts';
+} from '../../base/runtime/schema-parts';
 import { toDefinitionId } from '../../base/shared/brand';
 import { normalizeUnicode } from '../../base/shared/names';
 import type { DeepReadonly } from '../../base/shared/parse';

@@ -6,7 +6,7 @@ import {
   optionalNumber,
   optionalText,
   optionalTrue,
-} from '../../base/ledger/schema-parts';
+} from '../../base/runtime/schema-parts';
 import { account, decisionKind, index, instant, person, textRef, via } from './common-schema';
 import { exclusion as definedExclusion } from './definition-contract';
 import { outsideSeat } from './outsider-schema';

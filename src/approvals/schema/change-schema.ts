@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { anyNumber, anyText, optionalLazy, optionalText } from '../../base/ledger/schema-parts';
+import { anyNumber, anyText, optionalLazy, optionalText } from '../../base/runtime/schema-parts';
 import { toApprovalId, toPersonId } from '../../base/shared/brand';
 import { definedTerms } from './definition-contract';
 import { fingerprint } from './fingerprint-schema';

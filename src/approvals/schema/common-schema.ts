@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { anyNumber, anyText } from '../../base/ledger/schema-parts';
+import { anyNumber, anyText } from '../../base/runtime/schema-parts';
 import { toAccountId, toApprovalId, toPersonId } from '../../base/shared/brand';
 import { DECISION_KINDS } from './submission-schema';
 

@@ -6,7 +6,7 @@ import {
   optionalNumber,
   optionalText,
   optionalTrue,
-} from '../../base/ledger/schema-parts';
+} from '../../base/runtime/schema-parts';
 import { baselines, change, fieldValues } from './change-schema';
 import { account, index, instant, optionalInstant } from './common-schema';
 import { fileList, fingerprint } from './fingerprint-schema';

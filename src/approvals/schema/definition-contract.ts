@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { optionalLazy } from '../../base/ledger/schema-parts';
+import { optionalLazy } from '../../base/runtime/schema-parts';
 import { toAccountId, toPersonId, toSlackTeamId } from '../../base/shared/brand';
 import { nameKey, normalizeText, normalizeUnicode } from '../../base/shared/names';
 import type { DeepReadonly } from '../../base/shared/parse';

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { anyNumber, anyText, optionalLazy, optionalNumber, optionalTrue } from '../../base/ledger/schema-parts';
+import { anyNumber, anyText, optionalLazy, optionalNumber, optionalTrue } from '../../base/runtime/schema-parts';
 import { account, instant, optionalInstant } from './common-schema';
 import { renewalFault } from './outcome-schema';
 
@@ -38,7 +38,7 @@ const edited = optionalLazy(() =>
 );
 
 /**
- * Who edited the subject. `turns/editors.ts` adds each read's authors to `editors` while the approval is pending, and to
+ * Who edited the subject. `editors/editors.ts` adds each read's authors to `editors` while the approval is pending, and to
  * `edited` while it is approved, so an approved approval can have both. `editors` loses no one.
  *
  * Restoring the approved text clears `edited`, unless a later request has failed and counts instead. So `edited` can be

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { optionalLazy, optionalTrue } from '../../base/ledger/schema-parts';
+import { optionalLazy, optionalTrue } from '../../base/runtime/schema-parts';
 import { SCHEMES } from '../../site/subjects/core/model';
 
 /**

@@ -6,7 +6,7 @@ import {
   optionalNumber,
   optionalText,
   optionalTrue,
-} from '../../base/ledger/schema-parts';
+} from '../../base/runtime/schema-parts';
 import { account, approvalRef, decisionKind, instant, optionalInstant, person, textRef } from './common-schema';
 
 /**

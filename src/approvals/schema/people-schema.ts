@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { anyNumber, anyText, optionalLazy, optionalNumber, optionalTrue } from '../../base/ledger/schema-parts';
+import { anyNumber, anyText, optionalLazy, optionalNumber, optionalTrue } from '../../base/runtime/schema-parts';
 import { account, index, instant, optionalInstant, person, textRef } from './common-schema';
 
 /** What an approval stores about people, apart from their seats. `approval-schema.ts` puts the groups together. */

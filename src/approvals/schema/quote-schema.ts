@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { anyNumber, anyText, optionalLazy, optionalNumber, optionalText } from '../../base/ledger/schema-parts';
+import { anyNumber, anyText, optionalLazy, optionalNumber, optionalText } from '../../base/runtime/schema-parts';
 
 /**
  * An approval quotes its subject. These members let Baton remove the quotes again when a page version is deleted, or a

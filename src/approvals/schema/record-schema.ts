@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { outboxEntryShape } from '../../base/ledger/outbox';
-import type { StoredRecord } from '../../base/ledger/record';
+import { outboxEntryShape } from '../../base/runtime/outbox';
+import type { StoredRecord } from '../../base/runtime/record';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { ARCHIVES } from '../../site/subjects/core/archives';
 import { REFUSALS } from '../core/refusal';

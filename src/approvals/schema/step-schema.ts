@@ -6,7 +6,7 @@ import {
   optionalNumber,
   optionalText,
   optionalTrue,
-} from '../../base/ledger/schema-parts';
+} from '../../base/runtime/schema-parts';
 import { NAMING_PROBLEMS } from '../core/steps/naming-problems';
 import { approver, excluded } from './approver-schema';
 import { account, index, instant, optionalInstant, person } from './common-schema';

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { submissionShape } from '../../base/ledger/submission';
+import { submissionShape } from '../../base/runtime/submission';
 import { toAccountId, toPersonId, toSlackTeamId, toSlackUserId } from '../../base/shared/brand';
 import type { DeepReadonly } from '../../base/shared/parse';
 

@@ -1,6 +1,6 @@
-import { auditKey, parseEntry } from '../../base/ledger/audit';
-import { isTimeUp } from '../../base/ledger/time-left';
 import type { Ports } from '../../base/ports';
+import { auditKey, parseEntry } from '../../base/runtime/audit';
+import { isTimeUp } from '../../base/runtime/time-left';
 import { type Answer, answered } from '../../base/shared/answer';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
 import { unlessRefused } from '../../base/shared/errors';

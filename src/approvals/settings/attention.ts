@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import type { Audit } from '../../base/ledger/audit';
+import type { Audit } from '../../base/runtime/audit';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { call } from '../../features/call';
 import { HIDDEN_SUBJECT, type ViewerNames } from '../../site/subjects/access/viewer-names';

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { createCache } from '../../base/ledger/cache';
 import type { Clock, Store } from '../../base/ports';
+import { createCache } from '../../base/runtime/cache';
 import { type Answer, answered } from '../../base/shared/answer';
 import { MINUTE_MS } from '../../base/shared/durations';
 import { unlessRefused } from '../../base/shared/errors';

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { type KeptTaskPorts, queueKeptTask } from '../../base/ledger/background/kept-tasks';
+import { type KeptTaskPorts, queueKeptTask } from '../../base/runtime/background/kept-tasks';
 import { type Answer, answered, refusedFor } from '../../base/shared/answer';
 import { call } from '../../features/call';
 import { DIRECT } from '../core/direct';

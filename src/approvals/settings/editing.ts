@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { type KeptTaskPorts, queueKeptTask } from '../../base/ledger/background/kept-tasks';
+import { type KeptTaskPorts, queueKeptTask } from '../../base/runtime/background/kept-tasks';
 import { type Answer, answered, type Fault, refused, refusedFor } from '../../base/shared/answer';
 import type { Administrator } from '../../base/shared/brand';
 import { type AccountId, type DefinitionId, toDefinitionId } from '../../base/shared/brand';

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
-import { createAudit } from '../../base/ledger/audit';
-import { settingChanged } from '../../base/ledger/change-log';
 import type { Store } from '../../base/ports';
+import { createAudit } from '../../base/runtime/audit';
+import { settingChanged } from '../../base/runtime/change-log';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import type { DefinitionId } from '../../base/shared/brand';
 import type { NamingDeps } from '../../features/site-file/references';

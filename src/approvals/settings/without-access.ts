@@ -1,5 +1,5 @@
-import { isTimeUp } from '../../base/ledger/time-left';
 import type { Clock, Store } from '../../base/ports';
+import { isTimeUp } from '../../base/runtime/time-left';
 import { type Answer, answered } from '../../base/shared/answer';
 import { accountsAmong, emailOf, isExternal, type PersonId, toApprovalId } from '../../base/shared/brand';
 import { list } from '../../base/shared/format';

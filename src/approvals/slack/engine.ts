@@ -1,5 +1,5 @@
-import type { CommandId } from '../../base/ledger/record';
-import type { ClickedRow, Receipt } from '../../base/ledger/submission';
+import type { CommandId } from '../../base/runtime/record';
+import type { ClickedRow, Receipt } from '../../base/runtime/submission';
 import { type AccountId, type ApprovalId, accountsAmong, isExternal } from '../../base/shared/brand';
 import { err, ok } from '../../base/shared/result';
 import type { ClickOutcome, SlackClicks, SlackRecord, UserAction } from '../../messaging/bridge/engine';

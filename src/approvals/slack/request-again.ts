@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import type { CommandId } from '../../base/ledger/record';
+import type { CommandId } from '../../base/runtime/record';
 import { toAccountId } from '../../base/shared/brand';
 import { readOrThrow } from '../../base/shared/parse';
 import { err, ok } from '../../base/shared/result';

@@ -1,10 +1,10 @@
 import { createHash, createHmac } from 'node:crypto';
-import { type CommandId, correlationAfter, createRecords } from '../../base/ledger/record';
-import { storeClick } from '../../base/ledger/stored-clicks';
-import type { ClickedRow } from '../../base/ledger/submission';
-import { taskBody } from '../../base/ledger/task';
-import { noteOnReceipt } from '../../base/ledger/tracing';
 import type { Ports } from '../../base/ports';
+import { type CommandId, correlationAfter, createRecords } from '../../base/runtime/record';
+import { storeClick } from '../../base/runtime/stored-clicks';
+import type { ClickedRow } from '../../base/runtime/submission';
+import { taskBody } from '../../base/runtime/task';
+import { noteOnReceipt } from '../../base/runtime/tracing';
 import { type AccountId, type ApprovalId, type Instant, toApprovalId } from '../../base/shared/brand';
 import { MAX_DELAY_SECONDS } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';

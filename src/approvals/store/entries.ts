@@ -1,5 +1,5 @@
-import { type AuditEntry, toEntry } from '../../base/ledger/audit';
-import type { OutboxEntry } from '../../base/ledger/record';
+import { type AuditEntry, toEntry } from '../../base/runtime/audit';
+import type { OutboxEntry } from '../../base/runtime/record';
 import { readOrThrow } from '../../base/shared/parse';
 import type { ApprovalEvent, HistoryEntry, HistoryPage } from '../core/event';
 import { keyOfEarlierComment, remarksOfPastRounds } from '../core/steps/remarks';

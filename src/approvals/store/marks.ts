@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { retryOnConflict } from '../../base/ledger/document';
 import type { EntityWrite, Store } from '../../base/ports';
+import { retryOnConflict } from '../../base/runtime/document';
 import type { ApprovalId, DefinitionId } from '../../base/shared/brand';
 import { inChunks } from '../../base/shared/parallel';
 import { asRecord } from '../../base/shared/parse';

@@ -1,6 +1,6 @@
-import { queryPages } from '../../base/ledger/paging';
-import { type Codec, oldestPendingAt } from '../../base/ledger/record';
 import type { EntityPage, Store } from '../../base/ports';
+import { queryPages } from '../../base/runtime/paging';
+import { type Codec, oldestPendingAt } from '../../base/runtime/record';
 import { type AccountId, type ApprovalId, toApprovalId } from '../../base/shared/brand';
 import { withoutNewer } from '../../base/shared/newer-rows';
 import { readOrThrow } from '../../base/shared/parse';

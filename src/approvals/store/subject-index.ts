@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod/mini';
-import { retryOnConflict, writeNext } from '../../base/ledger/document';
 import type { Store, Wait } from '../../base/ports';
+import { retryOnConflict, writeNext } from '../../base/runtime/document';
 import {
   type ApprovalId,
   type DefinitionId,

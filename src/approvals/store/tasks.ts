@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { defineTask } from '../../base/ledger/task';
+import { defineTask } from '../../base/runtime/task';
 import { toApprovalId, toDefinitionId } from '../../base/shared/brand';
 import { SUBJECT_KINDS } from '../../site/subjects/core/model';
 

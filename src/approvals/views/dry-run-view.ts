@@ -1,5 +1,5 @@
-import { isTimeUp } from '../../base/ledger/time-left';
 import type { Clock } from '../../base/ports';
+import { isTimeUp } from '../../base/runtime/time-left';
 import type { PersonId } from '../../base/shared/brand';
 import { inParallel, inSequence } from '../../base/shared/parallel';
 import type { Delivery } from '../../messaging/core/delivery';

@@ -1,9 +1,9 @@
 import type { Instant } from '../../base/shared/brand';
 import { currentContent, isDeleted, isSameContent, isShownToPeople } from '../core/approval';
 import { isDirect } from '../core/direct';
+import { awaitsEditRenewal } from '../core/editors/edit-renewal';
 import type { Approval } from '../core/model';
 import { stillValidUntil, subjectTurnsOf } from '../core/turns/closed-turns';
-import { awaitsEditRenewal } from '../core/turns/edit-renewal';
 import {
   decidingApprovalIn,
   isCancelledAfterObjection,

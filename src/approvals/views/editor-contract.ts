@@ -1,4 +1,4 @@
-import type { ComparedLine } from '../../base/ledger/change-log';
+import type { ComparedLine } from '../../base/runtime/change-log';
 import type { Fault, Plain } from '../../base/shared/answer';
 import type { FieldUse } from '../../base/shared/fields';
 import type { TextWithPeople } from '../../base/shared/text/with-people';

@@ -8,7 +8,7 @@ import { seenOf } from '../core/content/seen';
 import { isForCustomer } from '../core/customer';
 import type { Approval, CommandCaller, Step } from '../core/model';
 import { ANY_TEXT, ANYONE, decisionOffer, restartOffer, undoOffer } from '../core/offers/offers';
-import { commandOffer } from '../core/offers/trial';
+import { commandOffer } from '../core/offers/try-command';
 import { reassignableIn } from '../core/steps/vacancies';
 import { resultOf } from '../core/steps/vote';
 import { cardOf } from '../notify/card';

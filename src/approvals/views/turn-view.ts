@@ -3,9 +3,9 @@ import { sectionsAsReadBy } from '../../site/subjects/core/comparison/change-sec
 import { may } from '../core/authority';
 import { lastApprovedVersionOf, versionUrl } from '../core/content/page-versions';
 import { isDirect } from '../core/direct';
+import { awaitsEditRenewal, editRenewalAt } from '../core/editors/edit-renewal';
+import { awaitsRequest } from '../core/editors/edit-state';
 import type { AdminRole, Approval } from '../core/model';
-import { awaitsEditRenewal, editRenewalAt } from '../core/turns/edit-renewal';
-import { awaitsRequest } from '../core/turns/edit-state';
 import { turnsOf } from '../core/turns/turns';
 import { waitStateOf } from '../core/turns/wait-state';
 import { UNCHECKED, UNREADABLE } from '../core/words';

@@ -1,4 +1,4 @@
-import type { TokenUse } from '../../base/ledger/outbox';
+import type { TokenUse } from '../../base/runtime/outbox';
 import { type AccountId, type ApprovalId, toDefinitionId } from '../../base/shared/brand';
 import { CONNECT_CONFLUENCE } from '../../base/shared/known-states';
 import { isSameName } from '../../base/shared/names';

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
-import { keyPart } from '../../base/ledger/document';
-import { isTimeUp } from '../../base/ledger/time-left';
 import type { Ports } from '../../base/ports';
+import { keyPart } from '../../base/runtime/document';
+import { isTimeUp } from '../../base/runtime/time-left';
 import type { AccountId } from '../../base/shared/brand';
 import { inParallelUpTo } from '../../base/shared/parallel';
 import type { Jira } from '../../clients/atlassian/jira/jira';

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { defineDocument } from '../../base/ledger/define-document';
 import type { EntityWrite, Store } from '../../base/ports';
+import { defineDocument } from '../../base/runtime/define-document';
 import { normalizeUnicode } from '../../base/shared/names';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { POSITIONS } from '../core/codes';

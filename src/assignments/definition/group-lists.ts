@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { createCache } from '../../base/ledger/cache';
 import type { Ports } from '../../base/ports';
+import { createCache } from '../../base/runtime/cache';
 import type { AccountId } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import type { Pool } from '../schema/pool-schema';

@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
-import { toAuditWrite } from '../../base/ledger/audit';
-import { changeWrites } from '../../base/ledger/change-log';
-import { retryOnConflict } from '../../base/ledger/document';
 import type { EntityWrite, Ports } from '../../base/ports';
+import { toAuditWrite } from '../../base/runtime/audit';
+import { changeWrites } from '../../base/runtime/change-log';
+import { retryOnConflict } from '../../base/runtime/document';
 import { type AccountId, type Instant, toAccountId } from '../../base/shared/brand';
 import { isSameName } from '../../base/shared/names';
 import { withoutNewer } from '../../base/shared/newer-rows';

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod/mini';
-import { type AuditEntry, auditKey, toAuditWrite } from '../../base/ledger/audit';
-import { retryOnConflict } from '../../base/ledger/document';
 import type { EntityWrite, Ports, StoreRef } from '../../base/ports';
+import { type AuditEntry, auditKey, toAuditWrite } from '../../base/runtime/audit';
+import { retryOnConflict } from '../../base/runtime/document';
 import type { AccountId } from '../../base/shared/brand';
 import { lazilyFor } from '../../base/shared/lazily';
 import { withoutNewer } from '../../base/shared/newer-rows';

@@ -1,6 +1,6 @@
-import { createAlarm } from '../../base/ledger/alarm';
-import { retryOnConflict } from '../../base/ledger/document';
 import type { Ports } from '../../base/ports';
+import { createAlarm } from '../../base/runtime/alarm';
+import { retryOnConflict } from '../../base/runtime/document';
 import { toAccountId } from '../../base/shared/brand';
 import { unlessRefused } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';

@@ -1,4 +1,4 @@
-import type { AuditEntry } from '../../base/ledger/audit';
+import type { AuditEntry } from '../../base/runtime/audit';
 import { toAccountId } from '../../base/shared/brand';
 import type { DescriberFor, Description, EngineAudit } from '../../features/audit/engine';
 import { ASSIGNMENT_PREFIX, assignmentId } from '../core/assignment';

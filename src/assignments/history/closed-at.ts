@@ -1,5 +1,5 @@
-import { createRecords } from '../../base/ledger/record';
 import type { Host } from '../../base/ports';
+import { createRecords } from '../../base/runtime/record';
 import type { Instant } from '../../base/shared/brand';
 import { NEVER } from '../../base/time/instant';
 import { createBundles, currentMembers, membersAt } from '../slack/bundles/bundles';

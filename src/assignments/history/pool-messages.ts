@@ -1,5 +1,5 @@
-import { auditKey, parseEntry } from '../../base/ledger/audit';
 import type { Ports } from '../../base/ports';
+import { auditKey, parseEntry } from '../../base/runtime/audit';
 import { inParallel } from '../../base/shared/parallel';
 import { asRecord } from '../../base/shared/parse';
 import type { MessageRef } from '../../features/audit/engine';

@@ -1,5 +1,5 @@
-import { createAudit } from '../../base/ledger/audit';
 import type { Ports } from '../../base/ports';
+import { createAudit } from '../../base/runtime/audit';
 import { isExternal, type PersonId, toAccountId } from '../../base/shared/brand';
 import type { Trail } from '../../messaging/delivery/describe';
 import type { SubjectKey } from '../../site/subjects/core/model';

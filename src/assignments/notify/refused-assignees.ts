@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
-import { auditKey } from '../../base/ledger/audit';
-import { defineDocument } from '../../base/ledger/define-document';
-import { retryOnConflict } from '../../base/ledger/document';
 import type { Ports } from '../../base/ports';
+import { auditKey } from '../../base/runtime/audit';
+import { defineDocument } from '../../base/runtime/define-document';
+import { retryOnConflict } from '../../base/runtime/document';
 import type { Notification } from '../../messaging/core/model';
 import type { DeliveryTask } from '../../messaging/delivery/due';
 import { hasPendingWrite, isArchived, isWrittenByBaton } from '../core/assignment';

@@ -1,5 +1,5 @@
-import type { Audit } from '../../base/ledger/audit';
 import type { Clock, Store } from '../../base/ports';
+import type { Audit } from '../../base/runtime/audit';
 import { type AccountId, isExternal } from '../../base/shared/brand';
 import { readOrThrow } from '../../base/shared/parse';
 import { officeHoursIn } from '../../base/time/office-hours';

@@ -1,4 +1,4 @@
-import type { OutboxEntry } from '../../base/ledger/record';
+import type { OutboxEntry } from '../../base/runtime/record';
 import { asRecord } from '../../base/shared/parse';
 import type { EventGroup } from '../../features/webhooks/contract';
 import type { Publication, PublicEvent } from '../../features/webhooks/publish';

@@ -1,9 +1,9 @@
-import { delayClicks, pauseCheck } from '../../base/ledger/delayed-clicks';
-import type { Cause, Records } from '../../base/ledger/record';
-import { hasSubmissions, withoutSubmissions } from '../../base/ledger/stored-clicks';
-import type { Submission } from '../../base/ledger/submission';
-import { causedBy } from '../../base/ledger/tracing';
 import type { Ports } from '../../base/ports';
+import { delayClicks, pauseCheck } from '../../base/runtime/delayed-clicks';
+import type { Cause, Records } from '../../base/runtime/record';
+import { hasSubmissions, withoutSubmissions } from '../../base/runtime/stored-clicks';
+import type { Submission } from '../../base/runtime/submission';
+import { causedBy } from '../../base/runtime/tracing';
 import { MAX_DELAY_SECONDS } from '../../base/shared/durations';
 import type { LateAnswers } from '../../messaging/bridge/clicks/late-answers';
 import type {

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
-import { type AuditEntry, toEntry } from '../../base/ledger/audit';
-import type { ChangeDescriber } from '../../base/ledger/change-log';
-import type { OutboxEntry } from '../../base/ledger/record';
+import { type AuditEntry, toEntry } from '../../base/runtime/audit';
+import type { ChangeDescriber } from '../../base/runtime/change-log';
+import type { OutboxEntry } from '../../base/runtime/record';
 import type { TextWithPeople } from '../../base/shared/text/with-people';
 import { formatUtc } from '../../base/time/instant';
 import type { EntryDescriber } from '../../features/audit/engine';

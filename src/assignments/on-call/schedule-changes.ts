@@ -1,7 +1,7 @@
-import { retryOnConflict } from '../../base/ledger/document';
-import { type CommandId, createRecords } from '../../base/ledger/record';
-import { hasSubmissions, isCheckDue } from '../../base/ledger/stored-clicks';
 import type { EntityWrite, Ports } from '../../base/ports';
+import { retryOnConflict } from '../../base/runtime/document';
+import { type CommandId, createRecords } from '../../base/runtime/record';
+import { hasSubmissions, isCheckDue } from '../../base/runtime/stored-clicks';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
 import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';

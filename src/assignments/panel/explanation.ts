@@ -1,4 +1,4 @@
-import type { Audit } from '../../base/ledger/audit';
+import type { Audit } from '../../base/runtime/audit';
 import type { AccountId } from '../../base/shared/brand';
 import { list } from '../../base/shared/format';
 import { readOrThrow } from '../../base/shared/parse';

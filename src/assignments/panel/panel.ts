@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { createAudit } from '../../base/ledger/audit';
 import type { Ports, Product } from '../../base/ports';
+import { createAudit } from '../../base/runtime/audit';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { ACCOUNT_ID, type AccountId, toAccountId } from '../../base/shared/brand';
 import { dayAndTime } from '../../base/time/instant';

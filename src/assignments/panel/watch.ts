@@ -1,5 +1,5 @@
-import { createAudit } from '../../base/ledger/audit';
 import type { Ports } from '../../base/ports';
+import { createAudit } from '../../base/runtime/audit';
 import { answered } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
 import type { FirstViews, ViewSnapshot } from '../../features/first-views/engine';

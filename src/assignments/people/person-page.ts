@@ -1,4 +1,4 @@
-import { createAudit } from '../../base/ledger/audit';
+import { createAudit } from '../../base/runtime/audit';
 import type { AccountId } from '../../base/shared/brand';
 import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import type { AssignedWorkView, RulePlaceView } from '../../features/person/contract';

@@ -1,5 +1,5 @@
-import { retryOnConflict } from '../../base/ledger/document';
-import { isTimeUp } from '../../base/ledger/time-left';
+import { retryOnConflict } from '../../base/runtime/document';
+import { isTimeUp } from '../../base/runtime/time-left';
 import type { AccountId } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
 import { OutOfTimeError } from '../../base/shared/errors';

@@ -1,9 +1,9 @@
-import { delayClicks, pauseCheck } from '../../base/ledger/delayed-clicks';
-import { retryOnConflict } from '../../base/ledger/document';
-import type { Cause, CommandId } from '../../base/ledger/record';
-import { isCheckDue, withoutSubmissions } from '../../base/ledger/stored-clicks';
-import { causedBy, pendingCorrelation } from '../../base/ledger/tracing';
 import type { Ports } from '../../base/ports';
+import { delayClicks, pauseCheck } from '../../base/runtime/delayed-clicks';
+import { retryOnConflict } from '../../base/runtime/document';
+import type { Cause, CommandId } from '../../base/runtime/record';
+import { isCheckDue, withoutSubmissions } from '../../base/runtime/stored-clicks';
+import { causedBy, pendingCorrelation } from '../../base/runtime/tracing';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { inChunks, inParallelUpTo } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';

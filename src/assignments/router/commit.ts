@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { correlationAfter } from '../../base/ledger/record';
 import { WRITES_PER_COMMIT } from '../../base/ports';
+import { correlationAfter } from '../../base/runtime/record';
 import type { AccountId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
 import { IDLE } from '../core/choose/team';

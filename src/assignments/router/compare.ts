@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { observeRefusal } from '../../base/ledger/observations';
 import type { Ports } from '../../base/ports';
+import { observeRefusal } from '../../base/runtime/observations';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
 import { PermanentError } from '../../base/shared/errors';
 import type { Jira } from '../../clients/atlassian/jira/jira';

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
-import { INDEX_LAG_SECONDS } from '../../base/ledger/alarm';
-import { createCache } from '../../base/ledger/cache';
 import type { Ports } from '../../base/ports';
+import { INDEX_LAG_SECONDS } from '../../base/runtime/alarm';
+import { createCache } from '../../base/runtime/cache';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { HOUR_MS } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';

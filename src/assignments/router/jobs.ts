@@ -1,4 +1,4 @@
-import { hasSubmissions } from '../../base/ledger/stored-clicks';
+import { hasSubmissions } from '../../base/runtime/stored-clicks';
 import { HOUR_MS } from '../../base/shared/durations';
 import { lazily } from '../../base/shared/lazily';
 import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';

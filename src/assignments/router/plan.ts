@@ -1,4 +1,4 @@
-import { isTimeUp } from '../../base/ledger/time-left';
+import { isTimeUp } from '../../base/runtime/time-left';
 import type { AccountId } from '../../base/shared/brand';
 import { UnavailableError } from '../../base/shared/errors';
 import { alongside, inChunks, inParallelUpTo } from '../../base/shared/parallel';

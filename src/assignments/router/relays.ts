@@ -1,5 +1,5 @@
-import { type ClickedRow, clickedRowKey } from '../../base/ledger/submission';
 import type { Ports } from '../../base/ports';
+import { type ClickedRow, clickedRowKey } from '../../base/runtime/submission';
 import { MAX_DELAY_SECONDS } from '../../base/shared/durations';
 import { inChunks } from '../../base/shared/parallel';
 import { recordOfToken } from '../../messaging/delivery/due';

@@ -1,8 +1,8 @@
-import { createAlarm, LOOK_AHEAD_MS } from '../../base/ledger/alarm';
-import { createLease, ROUTER_LEASE, ROUTER_LEASE_MS } from '../../base/ledger/lease';
-import { observe } from '../../base/ledger/observations';
-import type { ClickedRow } from '../../base/ledger/submission';
-import { causedBy } from '../../base/ledger/tracing';
+import { createAlarm, LOOK_AHEAD_MS } from '../../base/runtime/alarm';
+import { createLease, ROUTER_LEASE, ROUTER_LEASE_MS } from '../../base/runtime/lease';
+import { observe } from '../../base/runtime/observations';
+import type { ClickedRow } from '../../base/runtime/submission';
+import { causedBy } from '../../base/runtime/tracing';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { ConflictError, describeError, UnreadableError } from '../../base/shared/errors';
 import { alongside } from '../../base/shared/parallel';

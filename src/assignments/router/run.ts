@@ -1,6 +1,6 @@
-import { retryAt } from '../../base/ledger/judge';
-import { isTimeUp } from '../../base/ledger/time-left';
 import type { Ports } from '../../base/ports';
+import { retryAt } from '../../base/runtime/judge';
+import { isTimeUp } from '../../base/runtime/time-left';
 import type { AccountId } from '../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
 import { describeError, OutOfTimeError, TransientError, unlessRefused } from '../../base/shared/errors';

@@ -1,5 +1,5 @@
-import { queryPages } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
+import { queryPages } from '../../base/runtime/paging';
 import type { Instant } from '../../base/shared/brand';
 import { hourOf } from '../../base/shared/durations';
 import { withoutNewer } from '../../base/shared/newer-rows';

@@ -1,5 +1,5 @@
-import { hasSubmissions } from '../../base/ledger/stored-clicks';
-import { causedBy, pendingCorrelation } from '../../base/ledger/tracing';
+import { hasSubmissions } from '../../base/runtime/stored-clicks';
+import { causedBy, pendingCorrelation } from '../../base/runtime/tracing';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { TransientError } from '../../base/shared/errors';
 import { inParallelUpTo } from '../../base/shared/parallel';

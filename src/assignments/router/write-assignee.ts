@@ -1,5 +1,5 @@
-import { retryAt } from '../../base/ledger/judge';
-import { isTimeUp } from '../../base/ledger/time-left';
+import { retryAt } from '../../base/runtime/judge';
+import { isTimeUp } from '../../base/runtime/time-left';
 import type { Instant } from '../../base/shared/brand';
 import { DAY_MS, SKIP_CACHE } from '../../base/shared/durations';
 import { OutOfTimeError, type PermanentError } from '../../base/shared/errors';

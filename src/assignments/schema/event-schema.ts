@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { type Submission, submissionShape } from '../../base/ledger/submission';
+import { type Submission, submissionShape } from '../../base/runtime/submission';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { DEPARTURES, DRIFTS, EXCLUSIONS, OCCASIONS } from '../core/codes';
 import { REFUSALS } from '../core/command';

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { outboxEntryShape } from '../../base/ledger/outbox';
+import { outboxEntryShape } from '../../base/runtime/outbox';
 import { assignment } from './assignment-schema';
 import { instant } from './common-schema';
 import { assignmentEvent, click, eventContext } from './event-schema';

@@ -1,4 +1,4 @@
-import { isAboutToEnd, isTimeUp } from '../../base/ledger/time-left';
+import { isAboutToEnd, isTimeUp } from '../../base/runtime/time-left';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { type AccountId, type Instant, toAccountId } from '../../base/shared/brand';
 import { PermanentError } from '../../base/shared/errors';

@@ -1,4 +1,4 @@
-import { createAudit } from '../../base/ledger/audit';
+import { createAudit } from '../../base/runtime/audit';
 import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import type { FoundWorkItem } from '../../clients/atlassian/jira/routing';
 import { assignmentId } from '../core/assignment';

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { isTimeUp } from '../../base/ledger/time-left';
 import type { Clock } from '../../base/ports';
+import { isTimeUp } from '../../base/runtime/time-left';
 import { type Answer, answered, refusedFor } from '../../base/shared/answer';
 import { lazily } from '../../base/shared/lazily';
 import { isSameName } from '../../base/shared/names';

@@ -1,6 +1,6 @@
-import type { CommandId } from '../../base/ledger/record';
-import type { Receipt } from '../../base/ledger/submission';
 import type { Clock } from '../../base/ports';
+import type { CommandId } from '../../base/runtime/record';
+import type { Receipt } from '../../base/runtime/submission';
 import { isKeyOf, readOrThrow } from '../../base/shared/parse';
 import { err, ok } from '../../base/shared/result';
 import type { ClickOutcome, RefusedClick, SlackClicks, SlackRecord, UserAction } from '../../messaging/bridge/engine';

@@ -1,8 +1,8 @@
-import { createAlarm, INDEX_LAG_SECONDS } from '../../base/ledger/alarm';
-import { queueKeptTask } from '../../base/ledger/background/kept-tasks';
-import { createRecords } from '../../base/ledger/record';
-import type { ClickedRow } from '../../base/ledger/submission';
 import type { Ports } from '../../base/ports';
+import { createAlarm, INDEX_LAG_SECONDS } from '../../base/runtime/alarm';
+import { queueKeptTask } from '../../base/runtime/background/kept-tasks';
+import { createRecords } from '../../base/runtime/record';
+import type { ClickedRow } from '../../base/runtime/submission';
 import { describeError } from '../../base/shared/errors';
 import { ok } from '../../base/shared/result';
 import type { Notification } from '../../messaging/core/model';

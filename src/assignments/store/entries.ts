@@ -1,5 +1,5 @@
-import { type AuditEntry, toEntry } from '../../base/ledger/audit';
-import type { OutboxEntry } from '../../base/ledger/record';
+import { type AuditEntry, toEntry } from '../../base/runtime/audit';
+import type { OutboxEntry } from '../../base/runtime/record';
 import { type AssignmentEvent, type EventContext, eventContext } from '../schema/event-schema';
 import type { StoredAssignment } from './store';
 

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { defineDocument } from '../../base/ledger/define-document';
+import { defineDocument } from '../../base/runtime/define-document';
 import type { LaneName } from '../core/codes';
 import { listToRead } from './list-reader';
 

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { queryPages } from '../../base/ledger/paging';
 import type { EntityQuery, Store } from '../../base/ports';
+import { queryPages } from '../../base/runtime/paging';
 import { StaleCursorError } from '../../base/shared/errors';
 import { asRecord } from '../../base/shared/parse';
 import { OPEN_LISTS, queryOf, RESTING, type ReviewScope } from './store';

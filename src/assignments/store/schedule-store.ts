@@ -1,4 +1,4 @@
-import { type Codec, oldestPendingAt, type StoredRecord } from '../../base/ledger/record';
+import { type Codec, oldestPendingAt, type StoredRecord } from '../../base/runtime/record';
 import { readOrThrow } from '../../base/shared/parse';
 import { scheduleId } from '../core/on-call/id';
 import { type Schedule, type ScheduleEvent, type SwapAnswer, scheduleRecord } from '../schema/schedule-schema';

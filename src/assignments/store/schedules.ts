@@ -1,5 +1,5 @@
-import { createRecords } from '../../base/ledger/record';
 import type { Ports } from '../../base/ports';
+import { createRecords } from '../../base/runtime/record';
 import { loadZones } from '../../base/time/zone';
 import { scheduleId } from '../core/on-call/id';
 import { hasShifts, type Rota, toRota } from '../core/on-call/rotation';

@@ -1,6 +1,6 @@
-import { queryPages } from '../../base/ledger/paging';
-import type { Codec, StoredRecord } from '../../base/ledger/record';
 import type { EntityPage, EntityQuery, Store } from '../../base/ports';
+import { queryPages } from '../../base/runtime/paging';
+import type { Codec, StoredRecord } from '../../base/runtime/record';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { UnreadableError } from '../../base/shared/errors';
 import { withoutNewer } from '../../base/shared/newer-rows';

@@ -1,5 +1,5 @@
-import { LOST_RELAY_MS, type SweepSource, searchIndex } from '../../base/ledger/sweep';
-import { taskBody } from '../../base/ledger/task';
+import { LOST_RELAY_MS, type SweepSource, searchIndex } from '../../base/runtime/sweep';
+import { taskBody } from '../../base/runtime/task';
 import type { routingTask } from './tasks';
 
 /**

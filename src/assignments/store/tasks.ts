@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { clickedRow } from '../../base/ledger/submission';
-import { defineTask } from '../../base/ledger/task';
+import { clickedRow } from '../../base/runtime/submission';
+import { defineTask } from '../../base/runtime/task';
 import { LANES } from '../core/codes';
 
 const maybeText = z.optional(z.string());

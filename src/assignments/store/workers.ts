@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { keyPart } from '../../base/ledger/document';
 import type { EntityWrite, Store } from '../../base/ports';
+import { keyPart } from '../../base/runtime/document';
 import type { AccountId } from '../../base/shared/brand';
 import { readOrThrow } from '../../base/shared/parse';
 import { type Worker, worker } from '../schema/worker-schema';

@@ -1,6 +1,6 @@
-import { type AuditEntry, auditKey, parseEntry } from '../../base/ledger/audit';
-import { queryPages } from '../../base/ledger/paging';
 import type { Store } from '../../base/ports';
+import { type AuditEntry, auditKey, parseEntry } from '../../base/runtime/audit';
+import { queryPages } from '../../base/runtime/paging';
 import type { Instant } from '../../base/shared/brand';
 import { asRecord } from '../../base/shared/parse';
 import { assignmentEvent } from '../schema/event-schema';

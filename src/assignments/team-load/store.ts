@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
-import { defineDocument } from '../../base/ledger/define-document';
-import { retryOnConflict, writeNext } from '../../base/ledger/document';
-import { queryPages } from '../../base/ledger/paging';
 import type { Store } from '../../base/ports';
+import { defineDocument } from '../../base/runtime/define-document';
+import { retryOnConflict, writeNext } from '../../base/runtime/document';
+import { queryPages } from '../../base/runtime/paging';
 import type { Instant } from '../../base/shared/brand';
 import { type DeepReadonly, readOrThrow } from '../../base/shared/parse';
 

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { defineDocument } from '../../base/ledger/define-document';
 import type { Ports } from '../../base/ports';
+import { defineDocument } from '../../base/runtime/define-document';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
 import { inParallel } from '../../base/shared/parallel';

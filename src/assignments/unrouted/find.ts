@@ -1,4 +1,4 @@
-import { isTimeUp } from '../../base/ledger/time-left';
+import { isTimeUp } from '../../base/runtime/time-left';
 import { PermanentError } from '../../base/shared/errors';
 import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import type { FoundWorkItems, WorkItemSearch } from '../../clients/atlassian/jira/routing';

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
 import type { Config } from '../../base/config';
-import { defineDocument } from '../../base/ledger/define-document';
-import { retryOnConflict } from '../../base/ledger/document';
 import type { Ports, ProductApi, ProductResponse } from '../../base/ports';
+import { defineDocument } from '../../base/runtime/define-document';
+import { retryOnConflict } from '../../base/runtime/document';
 import type { Instant } from '../../base/shared/brand';
 import { hourOf, MINUTE_MS } from '../../base/shared/durations';
 import { describeError, NotSentError, PausedError, TransientError } from '../../base/shared/errors';

@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
 import type { Config } from '../../base/config';
-import { defineDocument } from '../../base/ledger/define-document';
-import { retryOnConflict } from '../../base/ledger/document';
 import type { Ports } from '../../base/ports';
+import { defineDocument } from '../../base/runtime/define-document';
+import { retryOnConflict } from '../../base/runtime/document';
 import type { Instant } from '../../base/shared/brand';
 import { HOUR_MS, hourOf } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';

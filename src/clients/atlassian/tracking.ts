@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { retryOnConflict } from '../../base/ledger/document';
 import type { Ports, Product, ProductApi, ProductRequest, ProductResponse } from '../../base/ports';
+import { retryOnConflict } from '../../base/runtime/document';
 import { describeError } from '../../base/shared/errors';
 import { asRecord } from '../../base/shared/parse';
 import { isNotConnected } from './calls';

@@ -1,8 +1,8 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { type JiraWrite, loadSamples, type SampleDeps, saveHealthSample, saveSample } from '../../base/ledger/samples';
 import type { Host, ProductApi, ProductRequest, ProductResponse } from '../../base/ports';
+import { type JiraWrite, loadSamples, type SampleDeps, saveHealthSample, saveSample } from '../../base/runtime/samples';
 import { hourOf } from '../../base/shared/durations';
 import { wasNotSent } from '../../base/shared/errors';
 import { isTransient } from './calls';

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { type Audit, createAudit } from '../../base/ledger/audit';
+import { type Audit, createAudit } from '../../base/runtime/audit';
 import { answered, refused } from '../../base/shared/answer';
 import { EXPORT_WAITS } from '../../base/shared/pause';
 import { createViewerNames } from '../../site/subjects/access/viewer-names';

@@ -1,10 +1,10 @@
-import { type AuditEntry, type AuditPage, auditKey } from '../../base/ledger/audit';
+import { type AuditEntry, type AuditPage, auditKey } from '../../base/runtime/audit';
 import {
   type ChangeDescriber,
   comparedCharsOf,
   settingChanged,
   type VersionComparer,
-} from '../../base/ledger/change-log';
+} from '../../base/runtime/change-log';
 import type { SettingChangeView } from './contract';
 
 export type ChangeSources = {

@@ -1,4 +1,4 @@
-import type { AuditEntry } from '../../base/ledger/audit';
+import type { AuditEntry } from '../../base/runtime/audit';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { Lazy } from '../module';
 import type { AuditLine, Holding } from './contract';

@@ -1,5 +1,5 @@
-import { type Audit, type AuditEntry, auditKey } from '../../base/ledger/audit';
-import { tokenUse } from '../../base/ledger/outbox';
+import { type Audit, type AuditEntry, auditKey } from '../../base/runtime/audit';
+import { tokenUse } from '../../base/runtime/outbox';
 import { inParallel } from '../../base/shared/parallel';
 import { HIDDEN_SUBJECT, type NamedSubject, type ViewerNames } from '../../site/subjects/access/viewer-names';
 import { subjectRef } from '../../site/subjects/core/model';

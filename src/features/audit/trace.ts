@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import type { Audit, AuditPage, AuditQuery } from '../../base/ledger/audit';
 import type { Clock } from '../../base/ports';
+import type { Audit, AuditPage, AuditQuery } from '../../base/runtime/audit';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { NO_SUBJECT, type ViewerNames } from '../../site/subjects/access/viewer-names';
 import type { NotificationFilter, NotificationPage } from '../history/contract';

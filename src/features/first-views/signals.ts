@@ -58,7 +58,7 @@ export function createSignals(
     const channels = [...subjectChannels, ...inboxChannels].slice(0, MAX_SIGNALS);
     await inParallel(channels, (channel) => realtime.signal(channel)).catch(async (error: unknown) => {
       log.info('signal-not-sent', describeError(error));
-      const { observeRefusal } = await import('../../base/ledger/observations');
+      const { observeRefusal } = await import('../../base/runtime/observations');
       return observeRefusal({ store, clock, log }, 'realtime', error);
     });
   }

@@ -1,7 +1,7 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import * as z from 'zod/mini';
-import { createSigningKey } from '../../base/ledger/signing-key';
 import type { Ports } from '../../base/ports';
+import { createSigningKey } from '../../base/runtime/signing-key';
 import { HOUR_MS } from '../../base/shared/durations';
 import { parseJson } from '../../base/shared/http-answer';
 import type { DeepReadonly } from '../../base/shared/parse';

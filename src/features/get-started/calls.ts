@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { APP_COMMAND } from '../../base/app-names';
-import type { ChangeLogPorts } from '../../base/ledger/change-log';
+import type { ChangeLogPorts } from '../../base/runtime/change-log';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import type { AccountId, Administrator } from '../../base/shared/brand';
 import { PermanentError, TransientError } from '../../base/shared/errors';

@@ -1,5 +1,5 @@
-import { isTimeUp } from '../../base/ledger/time-left';
 import type { Clock } from '../../base/ports';
+import { isTimeUp } from '../../base/runtime/time-left';
 import { unlessNewer } from '../../base/shared/newer-rows';
 import { inChunks, inParallelUpTo, inSequence, MANY_AT_ONCE } from '../../base/shared/parallel';
 import type { UnmatchedNamesView } from './contract';

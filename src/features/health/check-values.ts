@@ -1,4 +1,4 @@
-import { isTimeUp } from '../../base/ledger/time-left';
+import { isTimeUp } from '../../base/runtime/time-left';
 import { gather, type Services } from '../module';
 import type { EngineWithHealthChecks, NameRefresh, SettingWithNames } from './engine';
 import { checkValuesTask } from './tasks';

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
-import { defineDocument } from '../../base/ledger/define-document';
-import { queryPages } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
+import { defineDocument } from '../../base/runtime/define-document';
+import { queryPages } from '../../base/runtime/paging';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';

@@ -1,9 +1,9 @@
 import * as z from 'zod/mini';
-import { runChainStep } from '../../base/ledger/background/chain';
-import { defineDocument } from '../../base/ledger/define-document';
-import { queryPages } from '../../base/ledger/paging';
-import { loadHealthSamples, SAMPLED_HOURS } from '../../base/ledger/samples';
 import type { Ports } from '../../base/ports';
+import { runChainStep } from '../../base/runtime/background/chain';
+import { defineDocument } from '../../base/runtime/define-document';
+import { queryPages } from '../../base/runtime/paging';
+import { loadHealthSamples, SAMPLED_HOURS } from '../../base/runtime/samples';
 import type { Instant } from '../../base/shared/brand';
 import { HOUR_MS, hourOf } from '../../base/shared/durations';
 import type { Notification } from '../../messaging/core/model';

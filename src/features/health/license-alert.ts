@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { defineDocument } from '../../base/ledger/define-document';
 import type { Ports } from '../../base/ports';
+import { defineDocument } from '../../base/runtime/define-document';
 import type { Alert } from '../../messaging/delivery/failures/alerts';
 
 type Deps = Pick<Ports, 'store' | 'isLicensed' | 'hasLicensing'>;

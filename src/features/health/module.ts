@@ -61,7 +61,7 @@ export const health = (engines: readonly EngineWithHealthChecks[]) =>
       {
         name: 'lost-tasks',
         when: 'hourly',
-        run: async (services) => (await import('../../base/ledger/background/kept-tasks')).queueOverdueTasks(services),
+        run: async (services) => (await import('../../base/runtime/background/kept-tasks')).queueOverdueTasks(services),
       },
       { name: 'check-values', when: 'daily', run: (services) => checkValues(services, engines) },
     ],

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { defineDocument } from '../../base/ledger/define-document';
+import { defineDocument } from '../../base/runtime/define-document';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { nameKey } from '../../base/shared/names';
 import type { Notifier } from '../../messaging/core/notifier';

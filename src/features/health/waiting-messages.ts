@@ -1,4 +1,4 @@
-import { queryPages } from '../../base/ledger/paging';
+import { queryPages } from '../../base/runtime/paging';
 import type { Instant } from '../../base/shared/brand';
 import type { Notification } from '../../messaging/core/model';
 import { awaitedServiceOf } from '../../messaging/core/waiting';

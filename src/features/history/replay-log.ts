@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
-import { type AuditEntry, parseEntry, toAuditWrite } from '../../base/ledger/audit';
-import { queryPages } from '../../base/ledger/paging';
 import type { EntityWrite, Store } from '../../base/ports';
+import { type AuditEntry, parseEntry, toAuditWrite } from '../../base/runtime/audit';
+import { queryPages } from '../../base/runtime/paging';
 import type { Notification } from '../../messaging/core/model';
 import { SUBJECT_KINDS, type SubjectKey } from '../../site/subjects/core/model';
 

@@ -1,5 +1,5 @@
-import { INDEX_LAG_SECONDS } from '../../base/ledger/alarm';
 import type { Ports } from '../../base/ports';
+import { INDEX_LAG_SECONDS } from '../../base/runtime/alarm';
 import type { AccountId } from '../../base/shared/brand';
 import { isExternal } from '../../base/shared/brand';
 import { lazily, lazilyFor } from '../../base/shared/lazily';

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { defineTask } from '../../base/ledger/task';
+import { defineTask } from '../../base/runtime/task';
 import { COUNT_IDS, storedCount } from './counts/stored-counts';
 
 /** Continues the hourly count of History's rows with the count `id`. If that has begun, `soFar` has its newer rows. */

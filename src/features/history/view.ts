@@ -1,4 +1,4 @@
-import { POST_FAILED } from '../../base/ledger/judge';
+import { POST_FAILED } from '../../base/runtime/judge';
 import { asSentTo } from '../../clients/slack/remedies';
 import { TOLD_IN_CHANNEL } from '../../messaging/core/channel/membership';
 import { isSlackCode, quoteRefusal } from '../../messaging/core/explanation';

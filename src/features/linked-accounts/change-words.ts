@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import type { ChangeDescriber } from '../../base/ledger/change-log';
+import type { ChangeDescriber } from '../../base/runtime/change-log';
 
 const trust = z.enum(['verified', 'admin', 'email-match']);
 const trustChanged = z.object({ type: z.literal('act-trust.changed'), before: trust, after: trust });

@@ -1,5 +1,5 @@
-import type { ChangeLine } from '../../base/ledger/change-log';
-import { logChange } from '../../base/ledger/change-log';
+import type { ChangeLine } from '../../base/runtime/change-log';
+import { logChange } from '../../base/runtime/change-log';
 import { type Answer, answered } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
 import { call } from '../call';

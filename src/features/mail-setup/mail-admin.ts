@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import type { ChangeLine } from '../../base/ledger/change-log';
+import type { ChangeLine } from '../../base/runtime/change-log';
 import type { Answer } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
 import { PermanentError, TransientError, UnknownOutcomeError } from '../../base/shared/errors';

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import type { ChangeDescriber } from '../../base/ledger/change-log';
+import type { ChangeDescriber } from '../../base/runtime/change-log';
 import { plural } from '../../base/shared/format';
 import { formatUtc, NEVER } from '../../base/time/instant';
 

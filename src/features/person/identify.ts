@@ -1,4 +1,4 @@
-import { createAudit } from '../../base/ledger/audit';
+import { createAudit } from '../../base/runtime/audit';
 import { emailOf, isExternal, type PersonId, toExternalId } from '../../base/shared/brand';
 import { normalizeText } from '../../base/shared/names';
 import { inChunks } from '../../base/shared/parallel';

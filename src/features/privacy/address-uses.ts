@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { pauseMsAfter, queryPages } from '../../base/ledger/paging';
 import type { EntityName, EntityQuery, Store } from '../../base/ports';
+import { pauseMsAfter, queryPages } from '../../base/runtime/paging';
 import type { ExternalId } from '../../base/shared/brand';
 import { isSameJson } from '../../base/shared/same-json';
 import type { AddressUses } from './contract';

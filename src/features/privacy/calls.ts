@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { type ChangeLogPorts, logChange } from '../../base/ledger/change-log';
+import { type ChangeLogPorts, logChange } from '../../base/runtime/change-log';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { isFormer, toExternalId } from '../../base/shared/brand';
 import { addressKeyOf, loadAddressOwner } from '../../site/people/address-owners';

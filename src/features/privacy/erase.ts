@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
-import { retryOnConflict } from '../../base/ledger/document';
-import { queryPages } from '../../base/ledger/paging';
 import type { EntityName, EntityWrite, Store } from '../../base/ports';
+import { retryOnConflict } from '../../base/runtime/document';
+import { queryPages } from '../../base/runtime/paging';
 import { UnreadableError } from '../../base/shared/errors';
 import { parseJson } from '../../base/shared/http-answer';
 import { readOrThrow } from '../../base/shared/parse';

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { defineDocument } from '../../base/ledger/define-document';
-import { retryOnConflict } from '../../base/ledger/document';
-import { observeRefusal } from '../../base/ledger/observations';
 import type { Ports } from '../../base/ports';
+import { defineDocument } from '../../base/runtime/define-document';
+import { retryOnConflict } from '../../base/runtime/document';
+import { observeRefusal } from '../../base/runtime/observations';
 import { type AccountId, type ExternalId, emailOf, toFormerId } from '../../base/shared/brand';
 import { DAY_MS, MAX_DELAY_SECONDS } from '../../base/shared/durations';
 import { describeError, PermanentError, TransientError } from '../../base/shared/errors';

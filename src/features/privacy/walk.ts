@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { queryPages } from '../../base/ledger/paging';
 import { ENTITIES, type EntityName, type Store } from '../../base/ports';
+import { queryPages } from '../../base/runtime/paging';
 
 /** The last row that was handled. Used instead of a cursor, because Forge's cursors must not be stored. */
 export const position = z.object({ entity: z.enum(ENTITIES), key: z.string() });

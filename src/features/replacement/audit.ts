@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
-import { toAuditWrite } from '../../base/ledger/audit';
-import type { ChangeDescriber } from '../../base/ledger/change-log';
 import type { EntityWrite } from '../../base/ports';
+import { toAuditWrite } from '../../base/runtime/audit';
+import type { ChangeDescriber } from '../../base/runtime/change-log';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { plural } from '../../base/shared/format';
 import type { ReplacementRun } from './store';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { isTimeUp } from '../../base/ledger/time-left';
+import { isTimeUp } from '../../base/runtime/time-left';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { ACCOUNT_ID, type AccountId, toAccountId } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';

@@ -1,8 +1,8 @@
-import { auditKey } from '../../base/ledger/audit';
-import { sequenceOf } from '../../base/ledger/define-document';
-import { retryOnConflict } from '../../base/ledger/document';
-import { judge } from '../../base/ledger/judge';
 import type { EntityWrite } from '../../base/ports';
+import { auditKey } from '../../base/runtime/audit';
+import { sequenceOf } from '../../base/runtime/define-document';
+import { retryOnConflict } from '../../base/runtime/document';
+import { judge } from '../../base/runtime/judge';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { DAY_MS, MAX_DELAY_SECONDS, MINUTE_MS, SKIP_CACHE } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';

@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
-import { defineDocument } from '../../base/ledger/define-document';
-import { keyPart } from '../../base/ledger/document';
-import { queryPages } from '../../base/ledger/paging';
 import type { Store } from '../../base/ports';
+import { defineDocument } from '../../base/runtime/define-document';
+import { keyPart } from '../../base/runtime/document';
+import { queryPages } from '../../base/runtime/paging';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { PLACE_KINDS, RESULTS } from './kinds';

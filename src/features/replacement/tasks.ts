@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { defineTask } from '../../base/ledger/task';
+import { defineTask } from '../../base/runtime/task';
 
 /** `version` must match the stored replacement, so a duplicate or late task does nothing. */
 export const replacementTask = defineTask(

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import type { ChangeLogPorts } from '../../base/ledger/change-log';
-import { definePinnedDocument } from '../../base/ledger/define-document';
+import type { ChangeLogPorts } from '../../base/runtime/change-log';
+import { definePinnedDocument } from '../../base/runtime/define-document';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import { RETENTION_DAYS } from './period';

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
-import { runChainStep } from '../../base/ledger/background/chain';
-import { queryPages } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
+import { runChainStep } from '../../base/runtime/background/chain';
+import { queryPages } from '../../base/runtime/paging';
 import type { Instant } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import { describeError, UnreadableError } from '../../base/shared/errors';

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { defineTask } from '../../base/ledger/task';
+import { defineTask } from '../../base/runtime/task';
 
 /** Resumes deletion, starting with notifications created at or after `from`. */
 export const retentionTask = defineTask(

@@ -1,4 +1,4 @@
-import { lastHoldIn, leaseRef, ROUTER_LEASE } from '../../base/ledger/lease';
+import { lastHoldIn, leaseRef, ROUTER_LEASE } from '../../base/runtime/lease';
 import {
   OBSERVED,
   type Observations,
@@ -7,7 +7,7 @@ import {
   observationsIn,
   refusalRef,
   refusalsIn,
-} from '../../base/ledger/observations';
+} from '../../base/runtime/observations';
 import { quotaDocument } from '../../clients/atlassian/quota';
 import { usesIn } from '../../clients/atlassian/track-record';
 import { isUsable } from '../../messaging/workspaces/model';

@@ -1,6 +1,6 @@
-import { INDEX_LAG_SECONDS } from '../../base/ledger/alarm';
-import { retryOnConflict, writeNext } from '../../base/ledger/document';
 import type { Ports } from '../../base/ports';
+import { INDEX_LAG_SECONDS } from '../../base/runtime/alarm';
+import { retryOnConflict, writeNext } from '../../base/runtime/document';
 import { asRecord } from '../../base/shared/parse';
 import { failed, works } from './core/results';
 import type { CheckResult } from './state';

@@ -1,11 +1,11 @@
+import type { Clock } from '../../base/ports';
 import {
   type ObservationDeps,
   observationRef,
   observationsIn,
   observe,
   observeIf,
-} from '../../base/ledger/observations';
-import type { Clock } from '../../base/ports';
+} from '../../base/runtime/observations';
 import type { Instant } from '../../base/shared/brand';
 import { HOUR_MS, MINUTE_MS } from '../../base/shared/durations';
 import { asRecord } from '../../base/shared/parse';

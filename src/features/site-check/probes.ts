@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { type AuditEntry, createAudit } from '../../base/ledger/audit';
+import { type AuditEntry, createAudit } from '../../base/runtime/audit';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import { unlessRefused } from '../../base/shared/errors';

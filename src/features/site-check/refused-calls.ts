@@ -1,4 +1,4 @@
-import { type OptionalCall, observeRefusal, refusalRef } from '../../base/ledger/observations';
+import { type OptionalCall, observeRefusal, refusalRef } from '../../base/runtime/observations';
 import type { AccountId } from '../../base/shared/brand';
 import { withTimeout } from '../../messaging/bridge/requests/timeout';
 import type { Services } from '../module';

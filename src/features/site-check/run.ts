@@ -1,5 +1,5 @@
-import type { AuditEntry } from '../../base/ledger/audit';
-import { type Observations, observe } from '../../base/ledger/observations';
+import type { AuditEntry } from '../../base/runtime/audit';
+import { type Observations, observe } from '../../base/runtime/observations';
 import type { AccountId } from '../../base/shared/brand';
 import { describeError, PermanentError, TransientError } from '../../base/shared/errors';
 import { isUsable } from '../../messaging/workspaces/model';

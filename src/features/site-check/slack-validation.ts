@@ -1,4 +1,4 @@
-import { isRateLimit, taskDelaySeconds } from '../../base/ledger/judge';
+import { isRateLimit, taskDelaySeconds } from '../../base/runtime/judge';
 import { HOUR_MS } from '../../base/shared/durations';
 import { describeError, PermanentError } from '../../base/shared/errors';
 import { inChunks } from '../../base/shared/parallel';

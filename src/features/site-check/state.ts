@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { defineDocument } from '../../base/ledger/define-document';
+import { defineDocument } from '../../base/runtime/define-document';
 
 const fault = z.enum([
   'users-hidden',

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { defineTask } from '../../base/ledger/task';
+import { defineTask } from '../../base/runtime/task';
 
 /** Only reports back, to show that background tasks run. */
 export const probeTask = defineTask(z.object({ type: z.literal('site-check'), queuedAt: z.number() }));

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { type ChangeLogPorts, logChange } from '../../base/ledger/change-log';
+import { type ChangeLogPorts, logChange } from '../../base/runtime/change-log';
 import { type Answer, answered, refused, refusedFor } from '../../base/shared/answer';
 import type { Administrator } from '../../base/shared/brand';
 import { InvalidInputError } from '../../base/shared/errors';

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { type AppNames, DEFAULT_NAMES } from '../../base/app-names';
-import { retryWhileBusy } from '../../base/ledger/lease';
-import { isTimeUp } from '../../base/ledger/time-left';
+import { retryWhileBusy } from '../../base/runtime/lease';
+import { isTimeUp } from '../../base/runtime/time-left';
 import { type Answer, answered, type RefusedAnswer } from '../../base/shared/answer';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { describeError, UnknownOutcomeError } from '../../base/shared/errors';

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { retryWhileBusy } from '../../base/ledger/lease';
+import { retryWhileBusy } from '../../base/runtime/lease';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { ACCOUNT_ID, type AccountId, toAccountId } from '../../base/shared/brand';
 import { ok, type Result } from '../../base/shared/result';

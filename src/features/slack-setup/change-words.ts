@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import type { ChangeDescriber } from '../../base/ledger/change-log';
+import type { ChangeDescriber } from '../../base/runtime/change-log';
 import type { Mechanism } from '../../messaging/core/mechanism';
 import { type Setting, SLACK_SETTINGS } from '../../messaging/workspaces/settings';
 import type { ConnectionChange } from '../../messaging/workspaces/trail';

@@ -1,6 +1,6 @@
-import { retryWhileBusy } from '../../base/ledger/lease';
-import { describeRefusal } from '../../base/ledger/tracing';
 import type { Clock, Ids, Log, Store, Wait } from '../../base/ports';
+import { retryWhileBusy } from '../../base/runtime/lease';
+import { describeRefusal } from '../../base/runtime/tracing';
 import type { AccountId, SlackTeamId } from '../../base/shared/brand';
 import {
   ConflictError,

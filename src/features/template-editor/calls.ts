@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import type { ChangeDescriber } from '../../base/ledger/change-log';
 import type { Clock } from '../../base/ports';
+import type { ChangeDescriber } from '../../base/runtime/change-log';
 import { type Answer, answered, refused, refusedFor, toSentences } from '../../base/shared/answer';
 import type { Administrator, Instant } from '../../base/shared/brand';
 import { asRecord, toIssues } from '../../base/shared/parse';

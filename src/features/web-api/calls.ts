@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
-import { type ChangeLogPorts, logChange } from '../../base/ledger/change-log';
-import { retryWhileBusy } from '../../base/ledger/lease';
 import type { Ports } from '../../base/ports';
+import { type ChangeLogPorts, logChange } from '../../base/runtime/change-log';
+import { retryWhileBusy } from '../../base/runtime/lease';
 import { type Answer, answered, type RefusedAnswer, refused } from '../../base/shared/answer';
 import { DAY_MS } from '../../base/shared/durations';
 import { normalizeText } from '../../base/shared/names';

@@ -1,4 +1,4 @@
-import { type ChangeLogPorts, logChange } from '../../base/ledger/change-log';
+import { type ChangeLogPorts, logChange } from '../../base/runtime/change-log';
 import type { Grant } from '../../site/people/former-admins';
 import { type ApiTokens, isStopped, labelOf } from './tokens';
 

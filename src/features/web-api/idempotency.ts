@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { retryOnConflict, writeNext } from '../../base/ledger/document';
 import { ENTITY_TTL_SECONDS, type Ports } from '../../base/ports';
+import { retryOnConflict, writeNext } from '../../base/runtime/document';
 import { ConflictError, describeError } from '../../base/shared/errors';
 import { readOrThrow } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';

@@ -1,8 +1,8 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
-import { createLease } from '../../base/ledger/lease';
-import type { TokenUse } from '../../base/ledger/outbox';
-import { loadSecretMaker } from '../../base/ledger/signing-key';
 import type { Ports } from '../../base/ports';
+import { createLease } from '../../base/runtime/lease';
+import type { TokenUse } from '../../base/runtime/outbox';
+import { loadSecretMaker } from '../../base/runtime/signing-key';
 import { type AccountId, isFormer } from '../../base/shared/brand';
 import { ConflictError } from '../../base/shared/errors';
 import { isSameName } from '../../base/shared/names';

@@ -1,6 +1,6 @@
-import { saveHealthSample } from '../../base/ledger/samples';
-import { describeRefusal, noteOnReceipt, tenantHeaders } from '../../base/ledger/tracing';
 import type { Ports } from '../../base/ports';
+import { saveHealthSample } from '../../base/runtime/samples';
+import { describeRefusal, noteOnReceipt, tenantHeaders } from '../../base/runtime/tracing';
 import { describeError, NewerFormatError, PausedError, TransientError } from '../../base/shared/errors';
 import { knownStateOf, UPGRADE_NEEDED } from '../../base/shared/known-states';
 import { clockTimeInUtc, pausedUntilText } from '../../base/shared/pause';

@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
-import { createAlarm } from '../../base/ledger/alarm';
-import { logChange } from '../../base/ledger/change-log';
-import { createLease, retryWhileBusy } from '../../base/ledger/lease';
 import type { Host } from '../../base/ports';
+import { createAlarm } from '../../base/runtime/alarm';
+import { logChange } from '../../base/runtime/change-log';
+import { createLease, retryWhileBusy } from '../../base/runtime/lease';
 import { type Answer, answered, refused, refusedFor } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';

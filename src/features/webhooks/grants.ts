@@ -1,5 +1,5 @@
-import { createAlarm } from '../../base/ledger/alarm';
 import type { Host } from '../../base/ports';
+import { createAlarm } from '../../base/runtime/alarm';
 import { ok } from '../../base/shared/result';
 import type { Grant } from '../../site/people/former-admins';
 import { changeWebhook, loadWebhooks } from './store';

@@ -1,5 +1,5 @@
-import { queryPages } from '../../base/ledger/paging';
 import type { Store } from '../../base/ports';
+import { queryPages } from '../../base/runtime/paging';
 import type { Notification } from '../../messaging/core/model';
 import { createNotificationStore, OUTBOXES } from '../../messaging/delivery/store';
 import { eventSequence } from './keys';

@@ -1,6 +1,6 @@
 import { Webhook } from 'standardwebhooks';
-import { tenantHeaders } from '../../base/ledger/tracing';
 import type { Ports } from '../../base/ports';
+import { tenantHeaders } from '../../base/runtime/tracing';
 import { describeError } from '../../base/shared/errors';
 import { retryAfterMs } from '../../base/shared/http-answer';
 import type { WebhookFailure } from './core/outcome';

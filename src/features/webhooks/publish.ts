@@ -1,6 +1,6 @@
-import { createAlarm } from '../../base/ledger/alarm';
-import type { OutboxEntry } from '../../base/ledger/record';
 import type { Ports } from '../../base/ports';
+import { createAlarm } from '../../base/runtime/alarm';
+import type { OutboxEntry } from '../../base/runtime/record';
 import type { Instant } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
 import { lazily } from '../../base/shared/lazily';

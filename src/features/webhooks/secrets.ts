@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { loadSecretMaker } from '../../base/ledger/signing-key';
 import type { Ports } from '../../base/ports';
+import { loadSecretMaker } from '../../base/runtime/signing-key';
 import { readOrThrow } from '../../base/shared/parse';
 import { loadWebhooks } from './store';
 import { eraseUrl, movePlainUrls } from './urls';

@@ -1,6 +1,6 @@
-import { createAlarm } from '../../base/ledger/alarm';
-import { createLease } from '../../base/ledger/lease';
 import type { Host } from '../../base/ports';
+import { createAlarm } from '../../base/runtime/alarm';
+import { createLease } from '../../base/runtime/lease';
 import type { Instant } from '../../base/shared/brand';
 import { ConflictError, describeError, TransientError } from '../../base/shared/errors';
 import { inParallel, inParallelUpTo } from '../../base/shared/parallel';

@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
-import type { ChangeLine, ChangeLogPorts } from '../../base/ledger/change-log';
-import { defineDocument } from '../../base/ledger/define-document';
-import { type DocumentStore, retryOnConflict } from '../../base/ledger/document';
 import type { Store } from '../../base/ports';
+import type { ChangeLine, ChangeLogPorts } from '../../base/runtime/change-log';
+import { defineDocument } from '../../base/runtime/define-document';
+import { type DocumentStore, retryOnConflict } from '../../base/runtime/document';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { ok, type Result } from '../../base/shared/result';

@@ -1,5 +1,5 @@
-import type { SweepSource } from '../../base/ledger/sweep';
-import { taskBody } from '../../base/ledger/task';
+import type { SweepSource } from '../../base/runtime/sweep';
+import { taskBody } from '../../base/runtime/task';
 import { IN_OUTBOX } from '../../messaging/delivery/due';
 import type { webhooksTask } from './tasks';
 

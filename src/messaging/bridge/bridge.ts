@@ -164,7 +164,7 @@ export function createBridge(deps: BridgeDeps) {
     connections,
     refused: inboundCheck.noteRefused,
     late: async (lateness) =>
-      (await import('../../base/ledger/observations')).observe(deps, 'late-slack-answer', {
+      (await import('../../base/runtime/observations')).observe(deps, 'late-slack-answer', {
         ...lateness,
         correlation: deps.correlation,
       }),

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { APP_NAME } from '../../base/app-names';
-import { noteOnReceipt } from '../../base/ledger/tracing';
 import type { Clock, Log } from '../../base/ports';
+import { noteOnReceipt } from '../../base/runtime/tracing';
 import {
   type Instant,
   type SlackTeamId,

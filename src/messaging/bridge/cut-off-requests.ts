@@ -1,9 +1,9 @@
-import { runChainStep } from '../../base/ledger/background/chain';
-import { queueKeptTask } from '../../base/ledger/background/kept-tasks';
-import { isHeld } from '../../base/ledger/claim';
-import { queryPages } from '../../base/ledger/paging';
-import { isTimeUp } from '../../base/ledger/time-left';
 import type { EntityPage, Ports } from '../../base/ports';
+import { runChainStep } from '../../base/runtime/background/chain';
+import { queueKeptTask } from '../../base/runtime/background/kept-tasks';
+import { isHeld } from '../../base/runtime/claim';
+import { queryPages } from '../../base/runtime/paging';
+import { isTimeUp } from '../../base/runtime/time-left';
 import type { Instant, SlackTeamId } from '../../base/shared/brand';
 import { UnreadableError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';

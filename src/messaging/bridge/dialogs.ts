@@ -1,5 +1,5 @@
 import type { ModalView } from '@slack/types';
-import type { ReplyTarget } from '../../base/ledger/submission';
+import type { ReplyTarget } from '../../base/runtime/submission';
 import { describeError } from '../../base/shared/errors';
 import type { SlackClient } from '../../clients/slack/client';
 import type { Connections } from '../workspaces/connections';

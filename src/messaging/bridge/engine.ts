@@ -1,7 +1,7 @@
 import type { Button, ModalView } from '@slack/types';
-import type { CommandId } from '../../base/ledger/record';
-import type { ClickedRow, Receipt, Submission } from '../../base/ledger/submission';
 import type { EntityName, LogFields } from '../../base/ports';
+import type { CommandId } from '../../base/runtime/record';
+import type { ClickedRow, Receipt, Submission } from '../../base/runtime/submission';
 import type { AccountId, Instant, PersonId, SlackTeamId } from '../../base/shared/brand';
 import type { Result } from '../../base/shared/result';
 import type { OpenedView } from '../../clients/slack/client';

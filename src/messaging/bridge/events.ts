@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
-import { observationRef, observationsIn, observe } from '../../base/ledger/observations';
-import { noteOnReceipt } from '../../base/ledger/tracing';
 import { readableEntries } from '../../base/outside-lists';
 import type { Clock, Log, Store } from '../../base/ports';
+import { observationRef, observationsIn, observe } from '../../base/runtime/observations';
+import { noteOnReceipt } from '../../base/runtime/tracing';
 import { toSlackTeamId, toSlackUserId } from '../../base/shared/brand';
 import { HOUR_MS } from '../../base/shared/durations';
 import { parseJson } from '../../base/shared/http-answer';

@@ -1,6 +1,6 @@
-import type { ReplyTarget } from '../../base/ledger/submission';
-import { noteOnReceipt } from '../../base/ledger/tracing';
 import type { Log } from '../../base/ports';
+import type { ReplyTarget } from '../../base/runtime/submission';
+import { noteOnReceipt } from '../../base/runtime/tracing';
 import type { Instant } from '../../base/shared/brand';
 import { describeError, NewerFormatError } from '../../base/shared/errors';
 import { UPGRADE_NEEDED } from '../../base/shared/known-states';

@@ -1,6 +1,6 @@
-import { runChainStep } from '../../base/ledger/background/chain';
-import { queryPages } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
+import { runChainStep } from '../../base/runtime/background/chain';
+import { queryPages } from '../../base/runtime/paging';
 import type { Instant, SlackTeamId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
 import { NEVER } from '../../base/time/instant';

@@ -1,5 +1,5 @@
-import type { ReplyTarget } from '../../base/ledger/submission';
 import type { Clock, Log, Store } from '../../base/ports';
+import type { ReplyTarget } from '../../base/runtime/submission';
 import type { AccountId } from '../../base/shared/brand';
 import { describeError, PermanentError, TransientError, UnknownOutcomeError } from '../../base/shared/errors';
 import type { SlackClient } from '../../clients/slack/client';

@@ -1,4 +1,4 @@
-import { createAudit } from '../../base/ledger/audit';
+import { createAudit } from '../../base/runtime/audit';
 import type { AccountId, SlackTeamId } from '../../base/shared/brand';
 import { MINUTE_MS } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';

@@ -1,5 +1,5 @@
 import type { ActionsBlock } from '@slack/types';
-import type { Submission } from '../../base/ledger/submission';
+import type { Submission } from '../../base/runtime/submission';
 import type { ShownFiles } from '../../base/shared/attachments/shown-files';
 import type { AccountId, Instant, PersonId } from '../../base/shared/brand';
 import { list, plural } from '../../base/shared/format';

@@ -1,4 +1,4 @@
-import type { RetryDecision } from '../../base/ledger/judge';
+import type { RetryDecision } from '../../base/runtime/judge';
 import type { Instant } from '../../base/shared/brand';
 import type { Notification } from './model';
 import type { DeliveryFailure } from './trace';

@@ -1,4 +1,4 @@
-import type { Claim } from '../../base/ledger/claim';
+import type { Claim } from '../../base/runtime/claim';
 import type { AccountId, Instant, PersonId, SlackTeamId, SlackUserId } from '../../base/shared/brand';
 import type { Subject } from '../../site/subjects/core/model';
 import type { DeliveryRoute } from './mechanism';

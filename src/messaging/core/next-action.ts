@@ -1,4 +1,4 @@
-import { isHeld } from '../../base/ledger/claim';
+import { isHeld } from '../../base/runtime/claim';
 import { type Instant, isExternal } from '../../base/shared/brand';
 import { HOUR_MS } from '../../base/shared/durations';
 import { NEVER } from '../../base/time/instant';

@@ -1,6 +1,6 @@
 import type { Button } from '@slack/types';
-import type { Submission } from '../../base/ledger/submission';
 import type { LogFields } from '../../base/ports';
+import type { Submission } from '../../base/runtime/submission';
 import type { AccountId, Instant, PersonId } from '../../base/shared/brand';
 import type { Calendar } from '../../base/time/calendar';
 import type { AdfDocument } from '../../clients/atlassian/adf';

@@ -1,5 +1,5 @@
-import { isHeld, takeClaim } from '../../base/ledger/claim';
-import type { RetryDecision } from '../../base/ledger/judge';
+import { isHeld, takeClaim } from '../../base/runtime/claim';
+import type { RetryDecision } from '../../base/runtime/judge';
 import type { Instant } from '../../base/shared/brand';
 import { isAboutWorkspace } from '../../clients/slack/core/codes';
 import type { Person } from '../../site/people/core/model';
@@ -188,7 +188,7 @@ function endRewording({ claim: _, isRewordOwed: __, waitingSince: ___, ...row }:
 }
 
 /**
- * Applies the verdict from `ledger/judge` after a failed attempt. `isAwaited` is whether the reader can still respond.
+ * Applies the verdict from `runtime/judge` after a failed attempt. `isAwaited` is whether the reader can still respond.
  */
 export function markFailed(
   { waitingSince, ...row }: Notification,

@@ -1,4 +1,4 @@
-import { POST_FAILED } from '../../base/ledger/judge';
+import { POST_FAILED } from '../../base/runtime/judge';
 import { type AccountId, type Instant, isExternal } from '../../base/shared/brand';
 import { isSlackCode } from './explanation';
 import { isShownInSlack, type Kind, type Notification, type Reason, WITHHELD } from './model';

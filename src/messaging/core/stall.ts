@@ -1,4 +1,4 @@
-import { stallEndsAt } from '../../base/ledger/judge';
+import { stallEndsAt } from '../../base/runtime/judge';
 import type { Instant } from '../../base/shared/brand';
 import { HOUR_MS, MINUTE_MS } from '../../base/shared/durations';
 import { isChannelNotice, type Notification, type Reason } from './model';

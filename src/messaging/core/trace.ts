@@ -1,4 +1,4 @@
-import type { RetryDecision } from '../../base/ledger/judge';
+import type { RetryDecision } from '../../base/runtime/judge';
 import type { Notification, NotificationCause } from './model';
 import type { Snapshot } from './notifier';
 

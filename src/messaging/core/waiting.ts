@@ -1,4 +1,4 @@
-import { retryAt } from '../../base/ledger/judge';
+import { retryAt } from '../../base/runtime/judge';
 import type { Instant } from '../../base/shared/brand';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../base/shared/durations';
 import type { UnavailableError } from '../../base/shared/errors';

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { defineDocument } from '../../base/ledger/define-document';
-import { type DocumentStore, retryOnConflict } from '../../base/ledger/document';
+import { defineDocument } from '../../base/runtime/define-document';
+import { type DocumentStore, retryOnConflict } from '../../base/runtime/document';
 import type { Instant } from '../../base/shared/brand';
 import type { Reason } from '../core/model';
 

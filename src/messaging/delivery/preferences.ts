@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { retryOnConflict, writeNext } from '../../base/ledger/document';
 import type { EntityWrite, Store, StoreRef } from '../../base/ports';
+import { retryOnConflict, writeNext } from '../../base/runtime/document';
 import type { AccountId, Instant, PersonId } from '../../base/shared/brand';
 import { readOrThrow } from '../../base/shared/parse';
 import { NEVER, timeOfDay } from '../../base/time/instant';

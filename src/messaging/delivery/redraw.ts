@@ -1,4 +1,4 @@
-import { retryOnConflict } from '../../base/ledger/document';
+import { retryOnConflict } from '../../base/runtime/document';
 import type { Notification } from '../core/model';
 import { canBeRedrawn } from '../core/next-action';
 import { waitsForService } from '../core/waiting';

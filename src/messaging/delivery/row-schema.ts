@@ -6,7 +6,7 @@ import {
   optionalNumber,
   optionalText,
   optionalTrue,
-} from '../../base/ledger/schema-parts';
+} from '../../base/runtime/schema-parts';
 import { toAccountId, toPersonId, toSlackTeamId, toSlackUserId } from '../../base/shared/brand';
 import { readOrThrow } from '../../base/shared/parse';
 import { SUBJECT_KINDS } from '../../site/subjects/core/model';

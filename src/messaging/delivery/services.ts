@@ -1,5 +1,5 @@
-import { type ClickedCopy, type ClickedRow, clickedCopyOf, clickedRowKey } from '../../base/ledger/submission';
 import type { Host } from '../../base/ports';
+import { type ClickedCopy, type ClickedRow, clickedCopyOf, clickedRowKey } from '../../base/runtime/submission';
 import type { SlackTeamId } from '../../base/shared/brand';
 import { isExternal } from '../../base/shared/brand';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { queryPages } from '../../base/ledger/paging';
 import type { EntityPage, EntityQuery, EntityWrite, Store } from '../../base/ports';
+import { queryPages } from '../../base/runtime/paging';
 import { type Instant, isExternal, type PersonId, toPersonId } from '../../base/shared/brand';
 import { ConflictError } from '../../base/shared/errors';
 import { withoutNewer } from '../../base/shared/newer-rows';

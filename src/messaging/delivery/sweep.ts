@@ -1,4 +1,4 @@
-import type { SweepSource } from '../../base/ledger/sweep';
+import type { SweepSource } from '../../base/runtime/sweep';
 import { loadDueRows, toDeliveryTasks } from './due';
 
 export const notificationSweep: SweepSource = {

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { clickedRow } from '../../base/ledger/submission';
+import { clickedRow } from '../../base/runtime/submission';
 import { toPersonId } from '../../base/shared/brand';
 import { notificationKindSchema, reportedFailure } from './row-schema';
 

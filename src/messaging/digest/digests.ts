@@ -1,5 +1,5 @@
-import { isAskedToWait, type RetryDecision, stallEndsAt } from '../../base/ledger/judge';
 import type { Clock, Log } from '../../base/ports';
+import { isAskedToWait, type RetryDecision, stallEndsAt } from '../../base/runtime/judge';
 import type { AccountId } from '../../base/shared/brand';
 import { ConflictError, describeError } from '../../base/shared/errors';
 import type { WallClock } from '../../base/time/wall-clock';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import type { RetryDecision } from '../../base/ledger/judge';
 import type { Log, Wait } from '../../base/ports';
+import type { RetryDecision } from '../../base/runtime/judge';
 import type { Instant } from '../../base/shared/brand';
 import { describeError, UnavailableError } from '../../base/shared/errors';
 import { inParallelUpTo } from '../../base/shared/parallel';

@@ -1,5 +1,5 @@
-import { causedBy } from '../../base/ledger/tracing';
 import type { Clock } from '../../base/ports';
+import { causedBy } from '../../base/runtime/tracing';
 import { inParallelUpTo } from '../../base/shared/parallel';
 import type { Message } from '../../clients/slack/client';
 import type { Directory } from '../../site/people/directory';

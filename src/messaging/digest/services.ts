@@ -1,5 +1,5 @@
-import { runEach } from '../../base/ledger/background/run-each';
 import type { Host } from '../../base/ports';
+import { runEach } from '../../base/runtime/background/run-each';
 import { type AccountId, accountsAmong } from '../../base/shared/brand';
 import { lazily } from '../../base/shared/lazily';
 import { loadWallClock } from '../../base/time/wall-clock';

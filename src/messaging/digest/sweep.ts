@@ -1,5 +1,5 @@
-import { type SweepSource, searchIndex } from '../../base/ledger/sweep';
-import { taskBody } from '../../base/ledger/task';
+import { type SweepSource, searchIndex } from '../../base/runtime/sweep';
+import { taskBody } from '../../base/runtime/task';
 import type { digestsTask } from './tasks';
 
 export const digestSweep: SweepSource = {

@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
-import { type AuditEntry, createAudit, toAuditWrite } from '../../base/ledger/audit';
-import { defineDocument, sequenceOf } from '../../base/ledger/define-document';
-import { retryOnConflict } from '../../base/ledger/document';
 import type { Log, Ports } from '../../base/ports';
+import { type AuditEntry, createAudit, toAuditWrite } from '../../base/runtime/audit';
+import { defineDocument, sequenceOf } from '../../base/runtime/define-document';
+import { retryOnConflict } from '../../base/runtime/document';
 import type { AccountId } from '../../base/shared/brand';
 import { UnreadableError } from '../../base/shared/errors';
 import { err, ok, type Result } from '../../base/shared/result';

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { createCache } from '../../base/ledger/cache';
 import type { Clock, Store } from '../../base/ports';
+import { createCache } from '../../base/runtime/cache';
 import type { SlackTeamId } from '../../base/shared/brand';
 import { TransientError } from '../../base/shared/errors';
 import { textKey } from '../../base/shared/names';

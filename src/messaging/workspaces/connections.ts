@@ -1,6 +1,6 @@
-import { type AuditEntry, toAuditWrite } from '../../base/ledger/audit';
-import { createLease } from '../../base/ledger/lease';
 import { type Clock, type Log, type Store, WRITES_PER_COMMIT } from '../../base/ports';
+import { type AuditEntry, toAuditWrite } from '../../base/runtime/audit';
+import { createLease } from '../../base/runtime/lease';
 import type { AccountId, Instant, SlackTeamId } from '../../base/shared/brand';
 import { describeError, PermanentError } from '../../base/shared/errors';
 import { lazily } from '../../base/shared/lazily';

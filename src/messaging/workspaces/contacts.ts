@@ -1,6 +1,6 @@
-import type { Audit } from '../../base/ledger/audit';
-import type { ChangeLogPorts } from '../../base/ledger/change-log';
 import type { Log } from '../../base/ports';
+import type { Audit } from '../../base/runtime/audit';
+import type { ChangeLogPorts } from '../../base/runtime/change-log';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
 import { MINUTE_MS, SKIP_CACHE } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';

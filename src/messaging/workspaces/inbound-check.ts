@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { type ObservationDeps, observeIf } from '../../base/ledger/observations';
 import type { Clock } from '../../base/ports';
+import { type ObservationDeps, observeIf } from '../../base/runtime/observations';
 import type { Instant } from '../../base/shared/brand';
 import { readOrThrow } from '../../base/shared/parse';
 import type { Message } from '../../clients/slack/client';

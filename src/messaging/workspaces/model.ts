@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { anyNumber, anyText, optionalNumber, optionalText, optionalTrue } from '../../base/ledger/schema-parts';
+import { anyNumber, anyText, optionalNumber, optionalText, optionalTrue } from '../../base/runtime/schema-parts';
 import { toAccountId, toSlackTeamId, toSlackUserId } from '../../base/shared/brand';
 import { type DeepReadonly, readOrThrow } from '../../base/shared/parse';
 import type { SlackBehavior } from '../core/delivery';

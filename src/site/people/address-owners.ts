@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { defineDocument } from '../../base/ledger/define-document';
-import { retryOnConflict } from '../../base/ledger/document';
 import { type Store, WRITES_PER_COMMIT } from '../../base/ports';
+import { defineDocument } from '../../base/runtime/define-document';
+import { retryOnConflict } from '../../base/runtime/document';
 import { type AccountId, toAccountId, toExternalId } from '../../base/shared/brand';
 import { inChunks, inSequence } from '../../base/shared/parallel';
 import { asciiAddress } from './core/addresses';

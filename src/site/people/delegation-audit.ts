@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { toAuditWrite } from '../../base/ledger/audit';
 import type { EntityWrite, Ports } from '../../base/ports';
+import { toAuditWrite } from '../../base/runtime/audit';
 import type { Instant, PersonId } from '../../base/shared/brand';
 import type { DelegationRule } from './core/delegation';
 

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { keyPart, retryOnConflict, writeNext } from '../../base/ledger/document';
 import type { EntityWrite, Ports, StoreRef } from '../../base/ports';
+import { keyPart, retryOnConflict, writeNext } from '../../base/runtime/document';
 import {
   type AccountId,
   type Instant,

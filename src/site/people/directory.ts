@@ -1,5 +1,5 @@
-import { createLease } from '../../base/ledger/lease';
 import type { Clock, Log, Store, Wait } from '../../base/ports';
+import { createLease } from '../../base/runtime/lease';
 import type { AccountId, SlackTeamId } from '../../base/shared/brand';
 import {
   ConflictError,

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { defineDocument } from '../../base/ledger/define-document';
-import { type DocumentStore, retryOnConflict } from '../../base/ledger/document';
+import { defineDocument } from '../../base/runtime/define-document';
+import { type DocumentStore, retryOnConflict } from '../../base/runtime/document';
 import type { AccountId } from '../../base/shared/brand';
 import { accountsIn } from './core/erasure';
 

@@ -1,4 +1,4 @@
-import { observeRefusal, type RefusedCallDeps } from '../../base/ledger/observations';
+import { observeRefusal, type RefusedCallDeps } from '../../base/runtime/observations';
 import type { AccountId } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { keyPart, retryOnConflict, writeNext } from '../../base/ledger/document';
 import type { Clock, Ids, Store } from '../../base/ports';
+import { keyPart, retryOnConflict, writeNext } from '../../base/runtime/document';
 import { type AccountId, type Instant, toSlackTeamId, toSlackUserId } from '../../base/shared/brand';
 import { ConflictError } from '../../base/shared/errors';
 import { normalizeUnicode } from '../../base/shared/names';

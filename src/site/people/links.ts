@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
-import { type AuditEntry, toAuditWrite } from '../../base/ledger/audit';
-import { type KeptTaskPorts, queueKeptTask } from '../../base/ledger/background/kept-tasks';
-import { keyPart, retryOnConflict, writeNext } from '../../base/ledger/document';
 import type { Clock, EntityWrite, Store, StoreRef } from '../../base/ports';
+import { type AuditEntry, toAuditWrite } from '../../base/runtime/audit';
+import { type KeptTaskPorts, queueKeptTask } from '../../base/runtime/background/kept-tasks';
+import { keyPart, retryOnConflict, writeNext } from '../../base/runtime/document';
 import { type AccountId, toAccountId, toSlackTeamId, toSlackUserId } from '../../base/shared/brand';
 import { withoutNewer } from '../../base/shared/newer-rows';
 import { inChunks, inParallel, inParallelUpTo, inSequence } from '../../base/shared/parallel';

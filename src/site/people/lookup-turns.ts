@@ -1,5 +1,5 @@
-import { createLease } from '../../base/ledger/lease';
 import type { Wait } from '../../base/ports';
+import { createLease } from '../../base/runtime/lease';
 import { ConflictError, TransientError } from '../../base/shared/errors';
 import type { SearchedWorkspace } from './slack-members';
 

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { keyPart } from '../../base/ledger/document';
 import type { Clock, Store, StoreRef } from '../../base/ports';
+import { keyPart } from '../../base/runtime/document';
 import {
   type AccountId,
   type Instant,

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { createCache } from '../../base/ledger/cache';
 import type { Clock, Store } from '../../base/ports';
+import { createCache } from '../../base/runtime/cache';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import { inChunks, inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { keyPart } from '../../base/ledger/document';
 import type { Clock, Log, Store } from '../../base/ports';
+import { keyPart } from '../../base/runtime/document';
 import type { AccountId, Instant, SlackTeamId, SlackUserId } from '../../base/shared/brand';
 import { describeError, PermanentError, TransientError } from '../../base/shared/errors';
 import { inParallelUpTo, inSequence, MANY_AT_ONCE } from '../../base/shared/parallel';

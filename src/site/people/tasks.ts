@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { defineTask } from '../../base/ledger/task';
+import { defineTask } from '../../base/runtime/task';
 import { toAccountId } from '../../base/shared/brand';
 
 /** Names people whose Slack user may have changed. */

@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
-import { toAuditWrite } from '../../base/ledger/audit';
-import { defineDocument, sequenceOf } from '../../base/ledger/define-document';
-import { retryOnConflict } from '../../base/ledger/document';
 import type { Clock, Store } from '../../base/ports';
+import { toAuditWrite } from '../../base/runtime/audit';
+import { defineDocument, sequenceOf } from '../../base/runtime/define-document';
+import { retryOnConflict } from '../../base/runtime/document';
 import { type AccountId, emailOf, isExternal, type PersonId } from '../../base/shared/brand';
 import { PermanentError, TransientError } from '../../base/shared/errors';
 import { err, ok, type Result } from '../../base/shared/result';

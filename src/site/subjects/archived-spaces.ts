@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
-import { defineDocument } from '../../base/ledger/define-document';
-import { defineTask } from '../../base/ledger/task';
 import { readableEntries } from '../../base/outside-lists';
 import type { Ports, Product, ProductApi } from '../../base/ports';
+import { defineDocument } from '../../base/runtime/define-document';
+import { defineTask } from '../../base/runtime/task';
 import { operationOf } from '../../clients/atlassian/operations';
 import type { SpaceRef } from './core/archives';
 import { SUBJECT_KINDS } from './core/model';
@@ -43,7 +43,7 @@ export function createArchivedSpaces(ports: Ports, readRows: () => Promise<Reado
   async function note({ isArchived, ...space }: SpaceStatus): Promise<void> {
     const { kind, id } = space;
     if ((await listIds(kind)).includes(id) === isArchived) return;
-    const { queueKeptTask } = await import('../../base/ledger/background/kept-tasks');
+    const { queueKeptTask } = await import('../../base/runtime/background/kept-tasks');
     await queueKeptTask(ports, spaceArchiveTask.of({ type: 'space-archive', space }), TASK_DELAY_SECONDS);
     saved = await archivedSpacesDocument.update(ports, 'system', (current) => {
       const others = current[kind].filter((each) => each !== id);

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { createCache } from '../../base/ledger/cache';
+import { createCache } from '../../base/runtime/cache';
 import { DAY_MS } from '../../base/shared/durations';
 
 /** Keeps facts about the site that rarely change, so that reading them costs REST points only once a day. */

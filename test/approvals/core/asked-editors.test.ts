@@ -3,11 +3,11 @@ import type { ApprovalCommand } from '../../../src/approvals/core/command';
 import { start } from '../../../src/approvals/core/commands/start';
 import { decide } from '../../../src/approvals/core/decide';
 import type { StepDefinition } from '../../../src/approvals/core/definition';
+import { askedEditorsOf } from '../../../src/approvals/core/editors/asked-editors';
+import { mayVouch } from '../../../src/approvals/core/editors/vouching';
 import type { Approval } from '../../../src/approvals/core/model';
 import { staffingOf } from '../../../src/approvals/core/steps/staffing';
-import { askedEditorsOf } from '../../../src/approvals/core/turns/asked-editors';
 import { turnsOf } from '../../../src/approvals/core/turns/turns';
-import { mayVouch } from '../../../src/approvals/core/turns/vouching';
 import { toApprovalId } from '../../../src/base/shared/brand';
 import {
   ADA,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { hasTooFewWithout } from '../../../src/approvals/core/editors/editor-seats';
 import type { Approval, Step } from '../../../src/approvals/core/model';
-import { hasTooFewWithout } from '../../../src/approvals/core/turns/editor-seats';
 import { ADA, ALL, ANY, BEN, CLEO, RITA, userStep } from '../../support/builders';
 
 const LEFT = { reason: 'no-longer-named', at: 0 } as const;

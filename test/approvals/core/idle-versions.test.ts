@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { quietEditNews } from '../../../src/approvals/core/turns/edit-news';
-import { recordEditsWhileOpen } from '../../../src/approvals/core/turns/editors';
+import { quietEditNews } from '../../../src/approvals/core/editors/edit-news';
+import { recordEditsWhileOpen } from '../../../src/approvals/core/editors/editors';
 import { BEN, fingerprint, page } from '../../support/builders';
 import { START } from '../../support/fake-ports';
 import { startedApproval } from '../../support/running-approvals';

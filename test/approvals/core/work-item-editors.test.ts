@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { editorsInChangelog } from '../../../src/approvals/core/editors/work-item-editors';
 import type { Approval } from '../../../src/approvals/core/model';
 import { restartedBy } from '../../../src/approvals/core/turns/next-request';
-import { editorsInChangelog } from '../../../src/approvals/core/turns/work-item-editors';
 import type { AccountId } from '../../../src/base/shared/brand';
 import { HOUR_MS } from '../../../src/base/shared/durations';
 import type { WorkItemHistory } from '../../../src/clients/atlassian/jira/work-items';

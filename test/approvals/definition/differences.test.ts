@@ -5,7 +5,7 @@ import { toComparedLine } from '../../../src/approvals/definition/compare/change
 import { differencesBetween } from '../../../src/approvals/definition/compare/differences';
 import type { StoredDefinition } from '../../../src/approvals/definition/definition-codec';
 import { definitionParts } from '../../../src/approvals/schema/definition-contract';
-import type { ComparedLine } from '../../../src/base/ledger/change-log';
+import type { ComparedLine } from '../../../src/base/runtime/change-log';
 import { toAccountId, toDefinitionId } from '../../../src/base/shared/brand';
 import { changesOf } from '../../support/schema-changes';
 import { draft, draftStep, draftTerms } from './drafts';

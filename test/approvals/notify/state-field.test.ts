@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { loadWantedField, withStateField } from '../../../src/approvals/notify/subject/state-field';
 import { approvalCodec } from '../../../src/approvals/store/store';
 import { createSubjectIndex } from '../../../src/approvals/store/subject-index';
-import { writeNext } from '../../../src/base/ledger/document';
+import { writeNext } from '../../../src/base/runtime/document';
 import { PermanentError, TransientError } from '../../../src/base/shared/errors';
 import { ADA, decision, definition, userStep } from '../../support/builders';
 import { fakeClock } from '../../support/fake-ports';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { editMarkOf } from '../../../src/approvals/core/editors/vouching';
 import type { Approval } from '../../../src/approvals/core/model';
-import { editMarkOf } from '../../../src/approvals/core/turns/vouching';
 import { toAccountId } from '../../../src/base/shared/brand';
 import { ADA, BEN, CLEO, decision, definition, RITA, step, vote } from '../../support/builders';
 import { staffing, voteFor } from '../../support/commands';

@@ -11,7 +11,7 @@ import { createInboxCalls } from '../../../src/approvals/panel/inbox';
 import { createPanelContext } from '../../../src/approvals/panel/present';
 import { createSubjectCalls } from '../../../src/approvals/panel/subject';
 import { createRoles } from '../../../src/approvals/process/roles';
-import type { CommandId } from '../../../src/base/ledger/record';
+import type { CommandId } from '../../../src/base/runtime/record';
 import { type AccountId, type PersonId, toApprovalId } from '../../../src/base/shared/brand';
 import type { InputIssue } from '../../../src/base/shared/errors';
 import { err, ok } from '../../../src/base/shared/result';

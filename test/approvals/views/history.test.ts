@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ApprovalEvent } from '../../../src/approvals/core/event';
 import { readHistory, toAuditEntry } from '../../../src/approvals/store/entries';
 import { toHistoryView } from '../../../src/approvals/views/history-view';
-import type { AuditEntry } from '../../../src/base/ledger/audit';
+import type { AuditEntry } from '../../../src/base/runtime/audit';
 import { csvText } from '../../../src/base/shared/text/csv';
 import { toCsvRows } from '../../../static/app/src/approval/history-csv';
 import { textOf } from '../../../static/app/src/approval/history-text';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { loadHealthSamples } from '../../../src/base/ledger/samples';
 import type { ProductRequest, ProductResponse, Store } from '../../../src/base/ports';
+import { loadHealthSamples } from '../../../src/base/runtime/samples';
 import { HOUR_MS } from '../../../src/base/shared/durations';
 import { getJira } from '../../../src/clients/atlassian/calls';
 import { chargeTo, createCounter, readUsage, SAMPLE_POINTS } from '../../../src/clients/atlassian/usage';

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { toAuditWrite } from '../../../src/base/ledger/audit';
+import { toAuditWrite } from '../../../src/base/runtime/audit';
 import { toPersonId } from '../../../src/base/shared/brand';
 import type { ExportJob } from '../../../src/features/audit/export/job';
 import { readPeriod } from '../../../src/features/audit/export/period';

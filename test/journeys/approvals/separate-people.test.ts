@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
-import { keyPart } from '../../../src/base/ledger/document';
+import { keyPart } from '../../../src/base/runtime/document';
 import { DAY_MS } from '../../support/builders';
 import { choicesOf, wordsOf } from '../../support/slack-reading';
 import {

@@ -13,8 +13,8 @@ import type { SlackCommand } from '../../../src/approvals/schema/submission-sche
 import { createApprovalClicks } from '../../../src/approvals/slack/engine';
 import { inboxItems } from '../../../src/approvals/slack/inbox';
 import { approvalCodec } from '../../../src/approvals/store/store';
-import type { CommandId, StoredRecord } from '../../../src/base/ledger/record';
 import type { Store } from '../../../src/base/ports';
+import type { CommandId, StoredRecord } from '../../../src/base/runtime/record';
 import {
   type AccountId,
   type PersonId,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { RetryDecision } from '../../../src/base/ledger/judge';
+import type { RetryDecision } from '../../../src/base/runtime/judge';
 import { addJitter, type WaitingMessage } from '../../../src/messaging/core/jitter';
 import type { Operation } from '../../../src/messaging/core/model';
 import { notification } from '../../support/builders';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { takeClaim } from '../../../src/base/ledger/claim';
+import { takeClaim } from '../../../src/base/runtime/claim';
 import { toSlackTeamId, toSlackUserId } from '../../../src/base/shared/brand';
 import { TOLD_IN_CHANNEL } from '../../../src/messaging/core/channel/membership';
 import { markMisdelivered } from '../../../src/messaging/core/misdelivered';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CLAIM_MS, takeClaim } from '../../../src/base/ledger/claim';
+import { CLAIM_MS, takeClaim } from '../../../src/base/runtime/claim';
 import { withClickedMessage } from '../../../src/messaging/core/clicked';
 import type { DeliveryProgress, Notification, Operation } from '../../../src/messaging/core/model';
 import { type NextAction, nextAction, nextDueAt } from '../../../src/messaging/core/next-action';

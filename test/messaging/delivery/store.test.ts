@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readersOf } from '../../../src/approvals/core/steps/steps';
-import { takeClaim } from '../../../src/base/ledger/claim';
+import { takeClaim } from '../../../src/base/runtime/claim';
 import { toAccountId, toApprovalId, toSlackTeamId } from '../../../src/base/shared/brand';
 import { UnreadableError } from '../../../src/base/shared/errors';
 import type { Notification } from '../../../src/messaging/core/model';

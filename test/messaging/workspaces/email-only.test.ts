@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { writeNext } from '../../../src/base/ledger/document';
+import { writeNext } from '../../../src/base/runtime/document';
 import { DEFAULT_POLICY, type MechanismPolicy, routeFor } from '../../../src/messaging/core/mechanism';
 import { connectWorkspace } from '../../../src/messaging/workspaces/changes';
 import { chooseEmailOnly, endEmailOnly } from '../../../src/messaging/workspaces/email-only';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createAudit } from '../../../src/base/ledger/audit';
+import { createAudit } from '../../../src/base/runtime/audit';
 import { ok } from '../../../src/base/shared/result';
 import { changeWorkspace, connectWorkspace, markWorkspace } from '../../../src/messaging/workspaces/changes';
 import { applyAppCredentials, replaceSigningSecret } from '../../../src/messaging/workspaces/credentials';

@@ -1,9 +1,9 @@
 /** What Baton reads about the editors of a page, and what it shows of their turns. */
 import { currentContent } from '../../../src/approvals/core/approval';
+import { awaitsEditRenewal, editRenewalAt, renewsEdits } from '../../../src/approvals/core/editors/edit-renewal';
+import { authorsKnownTo } from '../../../src/approvals/core/editors/editors';
 import type { PageAuthors, SubjectReading } from '../../../src/approvals/core/fresh';
 import type { Approval } from '../../../src/approvals/core/model';
-import { awaitsEditRenewal, editRenewalAt, renewsEdits } from '../../../src/approvals/core/turns/edit-renewal';
-import { authorsKnownTo } from '../../../src/approvals/core/turns/editors';
 import { editorSourceOf } from '../../../src/approvals/core/turns/next-request';
 import type { TurnTask } from '../../../src/approvals/core/turns/turn';
 import { toAccountId } from '../../../src/base/shared/brand';

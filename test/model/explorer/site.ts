@@ -3,15 +3,15 @@
 import { JIRA_ADMIN } from '../../../src/approvals/core/authority';
 import type { Staffing } from '../../../src/approvals/core/command';
 import { withImpliedWatch } from '../../../src/approvals/core/content/watch-policy';
-import { withInsteadFound } from '../../../src/approvals/core/cover/instead';
 import type { Definition, DefinitionDraft } from '../../../src/approvals/core/definition';
+import { askedEditorsOf } from '../../../src/approvals/core/editors/asked-editors';
 import type { StaffCommand, SubjectReading } from '../../../src/approvals/core/fresh';
 import type { AdminRole, Approval, Step, StepClock } from '../../../src/approvals/core/model';
 import { chosenFor } from '../../../src/approvals/core/steps/chosen';
 import { addressProblem, mayBecomeOutsider } from '../../../src/approvals/core/steps/outsiders';
 import { staffingOf } from '../../../src/approvals/core/steps/staffing';
 import { isReplacedIn } from '../../../src/approvals/core/steps/succession';
-import { askedEditorsOf } from '../../../src/approvals/core/turns/asked-editors';
+import { withInsteadFound } from '../../../src/approvals/core/whom-to-ask/instead';
 import { newClockOf, runningClockOf } from '../../../src/approvals/process/deadline-times';
 import { type PersonId, toAccountId, toExternalId } from '../../../src/base/shared/brand';
 import { loadWorkingTime } from '../../../src/base/time/calendar';

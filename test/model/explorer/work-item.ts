@@ -1,9 +1,9 @@
 /** What Baton reads about the editors of a work item. */
 import { currentFingerprint } from '../../../src/approvals/core/approval';
 import { editsIn } from '../../../src/approvals/core/content/own-writes';
+import { editorsInChangelog } from '../../../src/approvals/core/editors/work-item-editors';
 import type { PageAuthors, SubjectReading } from '../../../src/approvals/core/fresh';
 import type { Approval } from '../../../src/approvals/core/model';
-import { editorsInChangelog } from '../../../src/approvals/core/turns/work-item-editors';
 import { toAccountId } from '../../../src/base/shared/brand';
 import type { WorkItemHistory } from '../../../src/clients/atlassian/jira/work-items';
 import type { Facts, Site } from './site';

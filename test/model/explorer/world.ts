@@ -14,6 +14,13 @@ import { isExpired, isLookupDue } from '../../../src/approvals/core/deadlines/du
 import { nextReminderAt } from '../../../src/approvals/core/deadlines/last-call';
 import { expiryOf, keepsWaiting, silenceClockOf } from '../../../src/approvals/core/deadlines/overdue';
 import type { Readers } from '../../../src/approvals/core/deadlines/time-to-object';
+import {
+  awaitsEditRenewal,
+  editRenewalAt,
+  renewalRequestersOf,
+} from '../../../src/approvals/core/editors/edit-renewal';
+import { recordEditsWhileOpen } from '../../../src/approvals/core/editors/editors';
+import { editMarkOf, hasRead } from '../../../src/approvals/core/editors/vouching';
 import type { FreshApprovalFacts } from '../../../src/approvals/core/fresh';
 import type { Approval, Approver, EditRenewalFault, RenewalFault, Step } from '../../../src/approvals/core/model';
 import {
@@ -30,10 +37,7 @@ import { isPortalRequest } from '../../../src/approvals/core/steps/stand-in';
 import { indexesOf, isDelegate, isUndecided } from '../../../src/approvals/core/steps/steps';
 import { tiedIn } from '../../../src/approvals/core/steps/vote';
 import { findTables } from '../../../src/approvals/core/table/coverage';
-import { awaitsEditRenewal, editRenewalAt, renewalRequestersOf } from '../../../src/approvals/core/turns/edit-renewal';
-import { recordEditsWhileOpen } from '../../../src/approvals/core/turns/editors';
 import { editorSourceOf, renewedByValidity, takenOverBy } from '../../../src/approvals/core/turns/next-request';
-import { editMarkOf, hasRead } from '../../../src/approvals/core/turns/vouching';
 import { needsRenewal, renewalOf, restartsOnce } from '../../../src/approvals/core/verdict/follow-up';
 import { listingsInSeries } from '../../../src/approvals/core/verdict/series';
 import { successorsOf } from '../../../src/approvals/core/verdict/verdict';

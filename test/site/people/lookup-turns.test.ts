@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { LEASE_MS } from '../../../src/base/ledger/lease';
+import { LEASE_MS } from '../../../src/base/runtime/lease';
 import { NoTurnError } from '../../../src/site/people/lookup-turns';
 import { ADA, BEN, crowd } from '../../support/builders';
 import { START } from '../../support/fake-ports';

@@ -2,16 +2,16 @@ import { isExternal } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { currentContent } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
-import { aboutToBeSpared } from '../cover/spared-people';
 import { isForCustomer } from '../customer';
 import { withoutAttemptOf } from '../deadlines/objections';
+import { isAskedAsEditor } from '../editors/asked-editors';
 import type { ApprovalEvent } from '../event';
 import type { ApprovalActor, Decision, DecisionKind, OpenStep, PendingApproval } from '../model';
 import type { Seat } from '../steps/seat';
 import { isConsent, LOOKUP_DUE } from '../steps/steps';
 import { moderatorTurnsIn } from '../steps/vote';
 import { type ApprovalCommandTime, type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../transition';
-import { isAskedAsEditor } from '../turns/asked-editors';
+import { aboutToBeSpared } from '../whom-to-ask/spared-people';
 import { checkDecision, isBlank } from './checks';
 
 type DecideCommand = Extract<ApprovalCommand, { type: 'decide' }>;

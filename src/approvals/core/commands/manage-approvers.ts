@@ -2,7 +2,6 @@ import { type Instant, isExternal, type PersonId } from '../../../base/shared/br
 import { err, ok, type Result } from '../../../base/shared/result';
 import { may, mayMakeOutsiders, type Role, roleForGivingSeat } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
-import { withoutNeedlessInstead } from '../cover/instead';
 import { MAX_PEOPLE } from '../definition';
 import {
   type Approval,
@@ -20,6 +19,7 @@ import { countPeople, currentApprovers, deciderOf, LOOKUP_DUE } from '../steps/s
 import { firstRoundOf, handOver, withApprover } from '../steps/succession';
 import { coveredLeaversIn, nextVacancyIn, reassignableSeat } from '../steps/vacancies';
 import { type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../transition';
+import { withoutNeedlessInstead } from '../whom-to-ask/instead';
 import { checkReminder, findOpenStep } from './checks';
 import { withChosenStep } from './remove-approver';
 

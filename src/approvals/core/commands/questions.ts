@@ -3,13 +3,13 @@ import { err, ok, type Result } from '../../../base/shared/result';
 import { mayAnswer } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { isForCustomer } from '../customer';
+import { respondingEditorsOf } from '../editors/edit-state';
 import { type Approval, type Approver, MAX_COMMENT_CHARS, type Step } from '../model';
 import { hasOutsideSeat } from '../steps/outsiders';
 import { decisionOf, seatOf } from '../steps/seat';
 import { actingRequester } from '../steps/stand-in';
 import { currentApprovers, deciderOf, isDelegate, isUndecided } from '../steps/steps';
 import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
-import { respondingEditorsOf } from '../turns/edit-state';
 
 /**
  * An approver can ask the requester a question without stopping the step. A question is identified by the `sequence` of

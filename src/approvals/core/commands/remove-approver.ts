@@ -2,14 +2,14 @@ import { accountsAmong, type Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { may } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
-import { sparedIn } from '../cover/spared-people';
+import { answersAsEditor } from '../editors/editor-answers';
 import { type Approver, MAX_REASON_CHARS, type OpenStep, type PendingApproval } from '../model';
 import { objectorsOf } from '../steps/chosen';
-import { answersAsEditor } from '../steps/editor-answers';
 import { countSeats, staysReachable } from '../steps/quorum';
 import { currentApprovers } from '../steps/steps';
 import { heldOrVacatedSeat, vacatedIn } from '../steps/vacancies';
 import { type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../transition';
+import { sparedIn } from '../whom-to-ask/spared-people';
 import { findOpenStep } from './checks';
 
 /**

@@ -2,11 +2,11 @@ import type { Instant } from '../../../base/shared/brand';
 import { MINUTE_MS } from '../../../base/shared/durations';
 import { withOutdated } from '../content/outdated';
 import { withGap } from '../deadlines/time-to-object';
+import { withEditors } from '../editors/editors';
 import type { ApprovalEvent } from '../event';
 import type { Approval, OpenStep, PendingApproval, Step, StepClock } from '../model';
 import { askLater } from '../steps/round';
 import { endOfGroup, indexesOf, toOpenStep, toWaitingStep } from '../steps/steps';
-import { withEditors } from '../turns/editors';
 
 /** When the decision is undone, and the length of the approval's undo window. */
 type UndoTime = { readonly at: Instant; readonly undoMs: number };

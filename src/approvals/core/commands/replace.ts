@@ -2,7 +2,6 @@ import type { AccountId, Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { may } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
-import { withoutNeedlessInstead } from '../cover/instead';
 import type { ApprovalEvent } from '../event';
 import {
   type Approval,
@@ -36,6 +35,7 @@ import {
 } from '../steps/substitute';
 import { firstRoundOf, handOver, heirOf } from '../steps/succession';
 import { type ApprovalTransition, reevaluateSteps, SYSTEM, withStep } from '../transition';
+import { withoutNeedlessInstead } from '../whom-to-ask/instead';
 
 /**
  * "Replace everywhere" in one approval. `steps/replaceable.ts` finds the person's roles, and `when` each one matters:

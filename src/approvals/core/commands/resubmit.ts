@@ -7,6 +7,10 @@ import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { withQuotes } from '../content/baselines';
 import { withEdit } from '../content/edit-log';
 import { editsIn } from '../content/own-writes';
+import { askedAgainBy, resubmitsToNoOne } from '../editors/asking-editors';
+import { editNewsAfter } from '../editors/edit-news';
+import { asksAsRequester } from '../editors/passive-editors';
+import { editMarkOf, withVouching } from '../editors/vouching';
 import type { ApprovalEvent } from '../event';
 import {
   type Approval,
@@ -28,10 +32,6 @@ import {
   SYSTEM,
   withStep,
 } from '../transition';
-import { askedAgainBy, resubmitsToNoOne } from '../turns/asking-editors';
-import { editNewsAfter } from '../turns/edit-news';
-import { asksAsRequester } from '../turns/passive-editors';
-import { editMarkOf, withVouching } from '../turns/vouching';
 import { askAgain, changeEvent, type ObservedContent } from './ask-again';
 
 /**

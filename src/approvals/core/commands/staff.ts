@@ -2,10 +2,9 @@ import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { isSameJson } from '../../../base/shared/same-json';
 import type { ApprovalCommand, ApprovalRefusal, Staffing } from '../command';
-import { neededStaffing } from '../cover/instead';
-import { sparedIn, withoutSparedPeople } from '../cover/spared-people';
 import { dueNoEarlier, hasDelegationEnded, nextApproverLookupAt } from '../deadlines/clock';
 import { exhaustedEvents, isEscalationBlocked, passDueLevels } from '../deadlines/escalate';
+import { countJoinedEditors, withEditorsMarked } from '../editors/asked-editors';
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, OpenStep, PendingApproval, ResolvingStep, StepClock } from '../model';
 import { mergeApprovers, staffedEvent } from '../steps/merge-approvers';
@@ -23,7 +22,8 @@ import {
   withoutDeadlock,
   withStep,
 } from '../transition';
-import { countJoinedEditors, withEditorsMarked } from '../turns/asked-editors';
+import { neededStaffing } from '../whom-to-ask/instead';
+import { sparedIn, withoutSparedPeople } from '../whom-to-ask/spared-people';
 
 /**
  * To "staff" a step is to fill in its approvers and delegates from a lookup in Jira or Confluence. Baton does that when

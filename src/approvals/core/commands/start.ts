@@ -6,7 +6,6 @@ import type { Fingerprint, Subject } from '../../../site/subjects/core/model';
 import { toFileList } from '../content/attachments';
 import { readDisplay } from '../content/display';
 import { noteUnchecked } from '../content/unchecked';
-import { type AuthorSource, authorsAtStart } from '../cover/authors';
 import type { ApproverSource, Definition } from '../definition';
 import type { ApprovalEvent } from '../event';
 import { withLeftOutSteps } from '../fields/empty-fields';
@@ -21,6 +20,7 @@ import { withImpliedExclusions } from '../steps/reporter';
 import { indexesOf } from '../steps/steps';
 import { type ExpandedStep, expandTables } from '../table/expand';
 import { type ApprovalTransition, advance, andThen, reevaluateSteps, SYSTEM } from '../transition';
+import { type AuthorSource, authorsAtStart } from '../whom-to-ask/authors';
 import { sharingOf } from './sync-sharing';
 
 export type NewApproval = FieldSource &

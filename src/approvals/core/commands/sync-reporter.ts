@@ -2,12 +2,12 @@ import type { AccountId, Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { withoutCodes, withoutErased } from '../../../site/people/core/erasure';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
-import { withReporterAsAuthor } from '../cover/authors';
 import { isShownToCustomer } from '../customer';
 import type { Approval, Approver, Step } from '../model';
 import { asksManager, withImpliedExclusions } from '../steps/reporter';
 import { currentApprovers, indexesOf } from '../steps/steps';
 import type { ApprovalTransition } from '../transition';
+import { withReporterAsAuthor } from '../whom-to-ask/authors';
 import { startOver } from './conditions/sync-conditions';
 
 /**

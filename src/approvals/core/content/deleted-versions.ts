@@ -2,9 +2,9 @@ import type { Instant } from '../../../base/shared/brand';
 import { UNQUOTED } from '../../../site/subjects/core/changes';
 import type { ContentChange, Fingerprint, SubjectContent } from '../../../site/subjects/core/model';
 import { currentVersion } from '../approval';
+import { authorsKnownTo } from '../editors/editors';
 import type { Approval } from '../model';
 import type { ApprovalTransition } from '../transition';
-import { authorsKnownTo } from '../turns/editors';
 import type { Baseline } from './baselines';
 
 /**

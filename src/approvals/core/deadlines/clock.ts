@@ -5,6 +5,7 @@ import { openQuestionsOf } from '../commands/questions';
 import { nextArchiveCheckAt } from '../commands/renewal';
 import { asksCustomerForChanges, unpromptedQuestions } from '../customer';
 import type { Deadline } from '../definition';
+import { editRenewalAt } from '../editors/edit-renewal';
 import {
   APPROVER_LOOKUP_INTERVAL_MS,
   type Approval,
@@ -18,7 +19,6 @@ import {
 import { actingRequester, isPortalRequest } from '../steps/stand-in';
 import { areApproversHidden } from '../steps/steps';
 import { nextRegularCheckAt } from '../turns/check-times';
-import { editRenewalAt } from '../turns/edit-renewal';
 import { isChecked } from '../turns/passing-on';
 import { isRequesterPresent, latestStartOf, requesterTurnsOf } from '../turns/requester-turns';
 import { passableTurnsOf } from '../turns/turns';

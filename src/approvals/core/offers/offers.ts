@@ -4,10 +4,10 @@ import type { ApprovalRefusal } from '../command';
 import { checkDecision, checkReminder, checkWithdrawal, type FoundDecision } from '../commands/checks';
 import { checkReassignment } from '../commands/manage-approvers';
 import { answerQuestion, askQuestion } from '../commands/questions';
-import { inabilityOf } from '../cover/inability';
 import type { Approval, CommandCaller, OpenStep } from '../model';
 import { type Seat, seatOf } from '../steps/seat';
 import { hasActionEnded } from '../verdict/action-end';
+import { inabilityOf } from '../whom-to-ask/inability';
 import { isRequestAgainDue, restartRefusal } from './restart-check';
 
 /**

@@ -1,8 +1,8 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { may } from '../authority';
+import { leavesNoApprover } from '../editors/asking-editors';
+import { mayVouch } from '../editors/vouching';
 import type { Approval, CommandCaller } from '../model';
-import { leavesNoApprover } from '../turns/asking-editors';
-import { mayVouch } from '../turns/vouching';
 import { needsNewApproval } from '../verdict/follow-up';
 
 /** The checks of a restart that need only the record. */

@@ -1,9 +1,9 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 import type { Delegate } from '../../../site/people/core/delegation';
 import type { Staffing } from '../command';
+import { isAskedAsEditor, withEditorsMarked } from '../editors/asked-editors';
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, ExcludedPerson, OpenStep, Step } from '../model';
-import { isAskedAsEditor, withEditorsMarked } from '../turns/asked-editors';
 import { areApproversHidden, currentApprovers, deciderOf, exclusionReason, isEscalatedTo } from './steps';
 
 /**

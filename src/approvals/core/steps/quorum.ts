@@ -1,7 +1,7 @@
 import type { PersonId } from '../../../base/shared/brand';
 import type { Quorum, QuorumRule } from '../definition';
+import { hasEditorConsent } from '../editors/editor-answers';
 import type { Approver, DecisionKind, StepTerms } from '../model';
-import { hasEditorConsent } from './editor-answers';
 
 /**
  * A quorum says how many approvals a step needs, and `quorum.fail` how many rejections end it. Each seat gives one

@@ -1,10 +1,10 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { ApprovalRefusal } from '../command';
-import { isAuthorship, sparedIn } from '../cover/spared-people';
 import { expiryOf, isTooLateToDecide } from '../deadlines/overdue';
+import { isAskedAsEditor } from '../editors/asked-editors';
 import type { Approval, Approver, OpenStep, Step } from '../model';
-import { isAskedAsEditor } from '../turns/asked-editors';
+import { isAuthorship, sparedIn } from '../whom-to-ask/spared-people';
 import { delegateRefusal, excludedDeciders } from './eligibility';
 import { currentApprovers, deciderOf, exclusionReason, isDelegate, isUndecided } from './steps';
 

@@ -1,7 +1,7 @@
 import type { AccountId, Instant, PersonId } from '../../../base/shared/brand';
 import type { AbsenceEnd } from '../../../site/people/core/absence';
-import { type ApprovalWithAbsences, inabilityOf, runningDelegatesOf, type StepSeats } from '../cover/inability';
 import type { Approval } from '../model';
+import { type ApprovalWithAbsences, inabilityOf, runningDelegatesOf, type StepSeats } from '../whom-to-ask/inability';
 
 export type ApproverAbsence = NonNullable<Approval['away']>[number];
 

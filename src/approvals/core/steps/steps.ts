@@ -1,5 +1,6 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 import type { StepDefinition } from '../definition';
+import { answersAsEditor } from '../editors/editor-answers';
 import type {
   Approval,
   Approver,
@@ -14,7 +15,6 @@ import type {
   StepCloseReason,
   StepTerms,
 } from '../model';
-import { answersAsEditor } from './editor-answers';
 import { countSeats, isInsteadSeat } from './quorum';
 import { requestersOf, unapprovedEditorsOf, type WithEditors } from './stand-in';
 import { withSuccessors } from './succession';

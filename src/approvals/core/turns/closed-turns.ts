@@ -1,10 +1,6 @@
 import type { AccountId, Instant, PersonId } from '../../../base/shared/brand';
 import { isDeleted, isOutOfReach, isRenewal, isSubjectGone, renewalTimeOf } from '../approval';
 import { withOwner } from '../customer';
-import type { ApprovalEvent } from '../event';
-import type { Approval, ClosedApproval } from '../model';
-import { actingRequester } from '../steps/stand-in';
-import { unrenewedApprovalOf } from '../verdict/verdict';
 import {
   awaitsRequest,
   awaitsRevision,
@@ -12,11 +8,15 @@ import {
   editorsWhoMayTakeOver,
   isShelvedOrDormant,
   mayTakeOver,
-} from './edit-state';
+} from '../editors/edit-state';
+import { awaitsCancelling, mayVouch } from '../editors/vouching';
+import type { ApprovalEvent } from '../event';
+import type { Approval, ClosedApproval } from '../model';
+import { actingRequester } from '../steps/stand-in';
+import { unrenewedApprovalOf } from '../verdict/verdict';
 import { isDeferred } from './renewal-obstacles';
 import { requesterAndPortalOwner, requesterTurnsOf, turnsFor } from './requester-turns';
 import type { ApprovalTurn, TurnTask } from './turn';
-import { awaitsCancelling, mayVouch } from './vouching';
 
 /**
  * A closed approval can still give people a turn: its subject was edited or hidden, it expired, or its validity ends.

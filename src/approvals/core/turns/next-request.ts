@@ -3,17 +3,17 @@ import { isFileReplaced } from '../../../site/subjects/core/changes';
 import { currentFingerprint, isOutdatedByEdits, isRenewal, isSameContent } from '../approval';
 import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
+import { editorsAmongRequesters } from '../editors/asked-editors';
+import { awaitsRevision, editorsOf, hasFailed, isRequestedByHand, mayTakeOver } from '../editors/edit-state';
+import { asRequestAfterEdit, authorsKnownTo, knownAuthorsOf, needsEveryEditor, withEditors } from '../editors/editors';
+import { asksAsRequester, lastingRequestersOf, passiveEditorsOf, withoutVouching } from '../editors/passive-editors';
+import { mayVouch, withVouching } from '../editors/vouching';
 import type { PageAuthors } from '../fresh';
 import type { Approval } from '../model';
 import type { CarriedOver } from '../steps/chosen';
 import { withRequester } from '../steps/stand-in';
 import { lastApprovedBefore } from '../verdict/after-edit';
 import { seriesIdOf, seriesOf, splitByAge } from '../verdict/verdict';
-import { editorsAmongRequesters } from './asked-editors';
-import { awaitsRevision, editorsOf, hasFailed, isRequestedByHand, mayTakeOver } from './edit-state';
-import { asRequestAfterEdit, authorsKnownTo, knownAuthorsOf, needsEveryEditor, withEditors } from './editors';
-import { asksAsRequester, lastingRequestersOf, passiveEditorsOf, withoutVouching } from './passive-editors';
-import { mayVouch, withVouching } from './vouching';
 
 /**
  * What the next request takes over from an edited subject: its requester, and the editors whom its steps may exclude.

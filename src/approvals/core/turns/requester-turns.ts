@@ -1,10 +1,10 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 import { customerOf, withOwner } from '../customer';
+import { resubmitsToNoOne } from '../editors/asking-editors';
+import { isRespondingEditor, respondingEditorsOf } from '../editors/edit-state';
 import type { Approval, PendingApproval, Step } from '../model';
 import { actingRequester, standInsFor } from '../steps/stand-in';
 import { changeRequestIn, deciderOf } from '../steps/steps';
-import { resubmitsToNoOne } from './asking-editors';
-import { isRespondingEditor, respondingEditorsOf } from './edit-state';
 import type { ApprovalTurn } from './turn';
 
 /** The part of `turnsOf` without which an open approval can't go on: submitting again, and restarting. */

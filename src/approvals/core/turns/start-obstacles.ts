@@ -1,6 +1,6 @@
+import { isStuckUntilRestart } from '../editors/vouching';
 import type { Approval, StartObstacle } from '../model';
 import { needsNewApproval } from '../verdict/follow-up';
-import { isStuckUntilRestart } from './vouching';
 
 /**
  * A start obstacle is why a request in place of an approval would be refused. Two of them are an admin's setting, which

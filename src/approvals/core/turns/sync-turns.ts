@@ -1,13 +1,13 @@
 import type { Instant } from '../../../base/shared/brand';
+import { editNewsAfter, quietEditNews } from '../editors/edit-news';
+import { withStartObstacle } from '../editors/edit-renewal';
+import { recordEditsAfterApproval } from '../editors/editors';
 import type { SubjectReading } from '../fresh';
 import type { Approval, StartObstacle } from '../model';
 import { type ApprovalRun, append, eventsOf } from '../run';
 import type { ApprovalTransition } from '../transition';
 import { isStuck } from '../verdict/listing';
 import { subjectTurnsOf, turnEvents } from './closed-turns';
-import { editNewsAfter, quietEditNews } from './edit-news';
-import { withStartObstacle } from './edit-renewal';
-import { recordEditsAfterApproval } from './editors';
 import { asksForRequest } from './start-obstacles';
 import { turnsOf } from './turns';
 import { type HoldUp, waitStateOf } from './wait-state';

@@ -1,13 +1,13 @@
 import type { Instant } from '../../../base/shared/brand';
 import { awaitsAnswer, hasOtherAnswerer } from '../commands/questions';
 import { isEscalationExhausted } from '../deadlines/escalate';
+import { awaitsCancelling, isRepairedByRestart, vouchersFor } from '../editors/vouching';
 import type { Approval, OpenStep, PendingApproval } from '../model';
 import { awaitedIn, awaitsModerator, lastAnswerAt, lastAnswerIn } from '../steps/vote';
 import { absenceContactOf, closedTurnsOf, problemContactOf } from './closed-turns';
 import { groupPassableTurns, type TurnGroup, withPassedOnTurns } from './passing-on';
 import { cancelTurns, requesterTurnsOf, responseTurns, turnsFor } from './requester-turns';
 import type { ApprovalTurn } from './turn';
-import { awaitsCancelling, isRepairedByRestart, vouchersFor } from './vouching';
 
 /**
  * Works out who has to do what before an approval can go on. Turns are derived from the record and never stored, so

@@ -1,6 +1,7 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { openQuestionsOf } from '../commands/questions';
 import { overdueSince } from '../deadlines/overdue';
+import { blockingEditorsIn } from '../editors/vouching';
 import type { Approval, DeadlockReason, PendingApproval, Step } from '../model';
 import { actingRequester, standInsFor } from '../steps/stand-in';
 import { awaitedIn } from '../steps/vote';
@@ -10,7 +11,6 @@ import { lastCheckOf } from './passing-on';
 import { lacksRequester } from './requester-turns';
 import type { ApprovalTurn, TurnTask } from './turn';
 import { turnsOf } from './turns';
-import { blockingEditorsIn } from './vouching';
 
 /**
  * The one answer to "where does this open approval stand?". The panel, byline, lozenge, macro, lists, and App Home only

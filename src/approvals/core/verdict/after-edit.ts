@@ -1,9 +1,9 @@
 import { currentContent, currentVersion, isDeleted, isSameContent } from '../approval';
 import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
+import { hasFailed } from '../editors/edit-state';
 import type { Approval, ClosedApproval } from '../model';
 import { objectorsOf } from '../steps/chosen';
-import { hasFailed } from '../turns/edit-state';
 import { AS_RECORDED, seriesIdOf, seriesOf, splitByAge, successorsOf, verdictOf } from './verdict';
 
 /**

@@ -5,10 +5,10 @@ import { isDeleted, isSubjectGone, renews } from '../approval';
 import { lacksPeople } from '../check-request';
 import type { Definition } from '../definition';
 import { isDirect } from '../direct';
+import { awaitsRequest, awaitsRevision } from '../editors/edit-state';
 import type { Approval, RenewalFault } from '../model';
 import { inScope } from '../scope';
 import { type CarriedOver, carriedOver } from '../steps/chosen';
-import { awaitsRequest, awaitsRevision } from '../turns/edit-state';
 import { ARCHIVE_OBSTACLES } from '../turns/renewal-obstacles';
 import { successorsOf } from './verdict';
 

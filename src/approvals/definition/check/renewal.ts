@@ -1,7 +1,7 @@
 import { sourcesIn } from '../../../base/shared/steps/approver-sources';
 import type { Definition, StepDefinition } from '../../core/definition';
+import { renewsEdits } from '../../core/editors/edit-renewal';
 import { kindsOf } from '../../core/scope';
-import { renewsEdits } from '../../core/turns/edit-renewal';
 
 /** Warns of each step in which a page would be stuck after its only approver has edited it. */
 export function renewalWarnings(draft: Pick<Definition, 'terms' | 'steps' | 'scope'>): readonly string[] {

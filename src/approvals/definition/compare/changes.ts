@@ -1,6 +1,6 @@
-import { type AuditEntry, auditKey } from '../../../base/ledger/audit';
-import { type ComparedLine, comparedCharsOf, type VersionComparer } from '../../../base/ledger/change-log';
 import type { Store } from '../../../base/ports';
+import { type AuditEntry, auditKey } from '../../../base/runtime/audit';
+import { type ComparedLine, comparedCharsOf, type VersionComparer } from '../../../base/runtime/change-log';
 import { toDefinitionId } from '../../../base/shared/brand';
 import { PermanentError, TransientError } from '../../../base/shared/errors';
 import { lazily } from '../../../base/shared/lazily';

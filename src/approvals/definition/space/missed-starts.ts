@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
-import type { ChangeLogPorts } from '../../../base/ledger/change-log';
-import { defineDocument } from '../../../base/ledger/define-document';
 import type { Store } from '../../../base/ports';
+import type { ChangeLogPorts } from '../../../base/runtime/change-log';
+import { defineDocument } from '../../../base/runtime/define-document';
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import { err, ok } from '../../../base/shared/result';

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { defineDocument } from '../../../base/ledger/define-document';
 import type { Store } from '../../../base/ports';
+import { defineDocument } from '../../../base/runtime/define-document';
 
 const toWord = (isAllowed: boolean): string => (isAllowed ? 'allowed' : 'not allowed');
 

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { retryOnConflict } from '../../../base/ledger/document';
 import type { Store } from '../../../base/ports';
+import { retryOnConflict } from '../../../base/runtime/document';
 import { asRecord } from '../../../base/shared/parse';
 import type { Vocabulary } from '../../../site/subjects/conditions/vocabulary';
 import { type MapIds, mapConditionIds, mapSpaces, namedSpacesIn } from '../../../site/subjects/core/naming';

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { observeRefusal } from '../../../base/ledger/observations';
-import { listPlainValues } from '../../../base/ledger/paging';
+import { observeRefusal } from '../../../base/runtime/observations';
+import { listPlainValues } from '../../../base/runtime/paging';
 import { toApprovalId } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import { describeError, PermanentError, unlessRefused } from '../../../base/shared/errors';

@@ -1,9 +1,9 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
-import { inabilityOf, runningDelegatesOf } from '../../core/cover/inability';
 import type { Approval, Approver, Step } from '../../core/model';
 import { delegateRefusal } from '../../core/steps/eligibility';
 import { exclusionRefusal } from '../../core/steps/seat';
+import { inabilityOf, runningDelegatesOf } from '../../core/whom-to-ask/inability';
 import { type MessageSource, namesFor } from './message';
 
 /** Tells a delegate for whom they can no longer decide, and why. Approvers with the same reason share a note. */

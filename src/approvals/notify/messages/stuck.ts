@@ -1,10 +1,11 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { stepLabel } from '../../../base/shared/steps/step-names';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
-import { wouldInsteadHelp } from '../../core/cover/instead';
 import { isEscalationExhausted } from '../../core/deadlines/escalate';
 import { MAX_PEOPLE } from '../../core/definition';
 import { isDirect } from '../../core/direct';
+import { shownReason } from '../../core/editors/editor-seats';
+import { blockingEditorsIn, mayVouch } from '../../core/editors/vouching';
 import type { DeadlockReason, ExcludedPerson, Step } from '../../core/model';
 import { requestAgainOffer } from '../../core/offers/offers';
 import { isNamingProblem } from '../../core/steps/naming-problems';
@@ -12,9 +13,8 @@ import { isVetoed } from '../../core/steps/quorum';
 import { exclusionReason } from '../../core/steps/steps';
 import { deactivatedIn } from '../../core/steps/waiting';
 import { lacksRow } from '../../core/table/rows';
-import { shownReason } from '../../core/turns/editor-seats';
-import { blockingEditorsIn, mayVouch } from '../../core/turns/vouching';
 import { keepsEarlier } from '../../core/verdict/follow-up';
+import { wouldInsteadHelp } from '../../core/whom-to-ask/instead';
 import {
   CUSTOMERS,
   deadlockCauseText,

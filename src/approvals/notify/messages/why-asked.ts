@@ -1,11 +1,11 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { list } from '../../../base/shared/format';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
-import { authorsToSpare } from '../../core/cover/spared-people';
 import type { Approval, ExcludedPerson, Step } from '../../core/model';
 import { isInsteadSeat } from '../../core/steps/quorum';
 import type { Seat } from '../../core/steps/seat';
 import { currentApprovers } from '../../core/steps/steps';
+import { authorsToSpare } from '../../core/whom-to-ask/spared-people';
 import { namesFor } from './message';
 
 /** Explains a request that its reader wouldn't expect. It names people and steps, so it isn't for outside readers. */

@@ -1,11 +1,11 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { isExternal } from '../../../base/shared/brand';
 import { awaitsRestore } from '../../core/approval';
-import { runningDelegatesOf } from '../../core/cover/inability';
 import type { Approval, Approver, Step } from '../../core/model';
 import { closingDecisionOf } from '../../core/steps/decisions';
 import { hasOutsideSeat } from '../../core/steps/outsiders';
 import { deciderOf } from '../../core/steps/steps';
+import { runningDelegatesOf } from '../../core/whom-to-ask/inability';
 
 /**
  * An email can't be updated like a Slack message, so a person who was asked by email gets a closing email once they are

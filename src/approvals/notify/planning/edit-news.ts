@@ -1,12 +1,12 @@
 import type { PersonId } from '../../../base/shared/brand';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
+import { contactOf } from '../../core/editors/edit-state';
+import { mayVouch } from '../../core/editors/vouching';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
 import { getsNextRequest } from '../../core/steps/round';
 import { seatOf } from '../../core/steps/seat';
 import { currentApprovers } from '../../core/steps/steps';
-import { contactOf } from '../../core/turns/edit-state';
-import { mayVouch } from '../../core/turns/vouching';
 import { editNoticeKey } from '../keys';
 
 type Edit = { readonly sequence: number; readonly event: ApprovalEvent };

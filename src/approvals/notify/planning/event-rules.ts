@@ -3,10 +3,10 @@ import { isDenial } from '../../../site/subjects/core/rights';
 import { isApprovedQuietly, olderContentOf } from '../../core/approval';
 import { internalQuestionsOf } from '../../core/commands/questions';
 import { withOwner } from '../../core/customer';
+import { awaitsRevision } from '../../core/editors/edit-state';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval, Step } from '../../core/model';
 import { problemContactOf } from '../../core/turns/closed-turns';
-import { awaitsRevision } from '../../core/turns/edit-state';
 import type { Topic } from '../topics';
 import { isAskedAgain } from './edit-news';
 

@@ -1,10 +1,10 @@
 import { isShownInSlack, type Notification } from '../../../messaging/core/model';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
 import { endOfQuestion, internalQuestionsOf, type Question } from '../../core/commands/questions';
+import { respondingEditorsOf } from '../../core/editors/edit-state';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
 import { actingRequester } from '../../core/steps/stand-in';
-import { respondingEditorsOf } from '../../core/turns/edit-state';
 import { eventNoticeKey } from '../keys';
 import { endCheckOf } from '../notice-type';
 import { noticeTypeOf } from '../notices';

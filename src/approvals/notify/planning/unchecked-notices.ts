@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
-import { definePinnedDocument } from '../../../base/ledger/define-document';
-import type { DocumentStore } from '../../../base/ledger/document';
 import type { TaskQueue } from '../../../base/ports';
+import { definePinnedDocument } from '../../../base/runtime/define-document';
+import type { DocumentStore } from '../../../base/runtime/document';
 import { inSequence } from '../../../base/shared/parallel';
 import { checkValuesTask } from '../../../features/health/tasks';
 import type { NotificationPlan } from '../../../messaging/core/notifier';

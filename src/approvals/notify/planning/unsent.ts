@@ -1,10 +1,10 @@
 import { reminderNumber } from '../../../messaging/core/keys';
 import type { PlannedNotification } from '../../../messaging/core/model';
 import type { SkippedRecipient } from '../../../messaging/delivery/history/left-out';
+import { shownReason } from '../../core/editors/editor-seats';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
 import { readersOf } from '../../core/steps/steps';
-import { shownReason } from '../../core/turns/editor-seats';
 import { hasActionEnded } from '../../core/verdict/action-end';
 import { actionIndex } from '../keys';
 import { noticeTypeOf } from '../notices';

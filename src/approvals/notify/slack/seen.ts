@@ -1,8 +1,8 @@
 import type { UserAction } from '../../../messaging/bridge/engine';
 import { digestIn } from '../../core/content/baselines';
 import { SEEN_EARLIER, seenOf } from '../../core/content/seen';
+import { editMarkOf, toEditMark } from '../../core/editors/vouching';
 import type { Approval } from '../../core/model';
-import { editMarkOf, toEditMark } from '../../core/turns/vouching';
 import { hasChangedSinceShown } from '../hidden';
 
 /**

@@ -1,6 +1,6 @@
-import { keyPart } from '../../../base/ledger/document';
-import { createLease } from '../../../base/ledger/lease';
 import type { Ports } from '../../../base/ports';
+import { keyPart } from '../../../base/runtime/document';
+import { createLease } from '../../../base/runtime/lease';
 import { type AccountId, toApprovalId } from '../../../base/shared/brand';
 import { ConflictError, PermanentError, TransientError } from '../../../base/shared/errors';
 import { inSequence } from '../../../base/shared/parallel';

@@ -3,17 +3,17 @@ import { list } from '../../../base/shared/format';
 import { peopleText, type TextWithPeople } from '../../../base/shared/text/with-people';
 import { may, type Power } from '../../core/authority';
 import { isDirect } from '../../core/direct';
+import { contactOf } from '../../core/editors/edit-state';
+import { passiveEditorsOf } from '../../core/editors/passive-editors';
+import { awaitsCancelling, vouchersFor } from '../../core/editors/vouching';
 import type { Approval, DeadlockReason, Step } from '../../core/model';
 import { restartOffer } from '../../core/offers/offers';
 import { isVetoed } from '../../core/steps/quorum';
 import { areApproversHidden, currentApprovers } from '../../core/steps/steps';
 import { reassignableIn } from '../../core/steps/vacancies';
 import { deactivatedIn } from '../../core/steps/waiting';
-import { contactOf } from '../../core/turns/edit-state';
 import { lastCheckOf } from '../../core/turns/passing-on';
-import { passiveEditorsOf } from '../../core/turns/passive-editors';
 import type { ApprovalTurn } from '../../core/turns/turn';
-import { awaitsCancelling, vouchersFor } from '../../core/turns/vouching';
 import type { Fixer } from '../../core/words';
 
 /**

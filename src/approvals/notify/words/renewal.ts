@@ -2,9 +2,9 @@ import type { PersonId } from '../../../base/shared/brand';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { currentContent, isRenewal } from '../../core/approval';
 import { approvedBaselineFor } from '../../core/content/baselines';
+import { MAX_EDITORS } from '../../core/editors/edit-state';
 import type { Approval, EditRenewalFault, StartObstacle } from '../../core/model';
 import { stillValidUntil } from '../../core/turns/closed-turns';
-import { MAX_EDITORS } from '../../core/turns/edit-state';
 import { needsNewApproval } from '../../core/verdict/follow-up';
 import { sinceLastRequest } from './sections';
 

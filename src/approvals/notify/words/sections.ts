@@ -18,10 +18,10 @@ import { type Baseline, baselineBetween, earlierBaselineFor, earlierRequestOf } 
 import { type ChangesSinceRequest, changesBeforeOutcome } from '../../core/content/edit-log';
 import { changesUrl, closingContent, closingVersionOf, versionWith } from '../../core/content/page-versions';
 import { isShownOutside } from '../../core/content/watch-policy';
+import { editorsOf } from '../../core/editors/edit-state';
 import { fieldChanges } from '../../core/fields/field-changes';
 import { currentFields } from '../../core/fields/fields';
 import type { Approval } from '../../core/model';
-import { editorsOf } from '../../core/turns/edit-state';
 import { changeSentences, headingWithVersion, type ShownChange, SINCE_REQUEST } from './changed';
 import { comparedParts, partsNotCoveredBy } from './compared';
 

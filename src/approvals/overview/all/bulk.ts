@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { isTimeUp } from '../../../base/ledger/time-left';
 import type { Clock } from '../../../base/ports';
+import { isTimeUp } from '../../../base/runtime/time-left';
 import type { AccountId, ApprovalId, PersonId } from '../../../base/shared/brand';
 import { describeError, OutOfTimeError, PausedError } from '../../../base/shared/errors';
 import { failureText } from '../../../base/shared/known-states';
@@ -14,7 +14,7 @@ import type { Subjects } from '../../../site/subjects/subjects';
 import type { Viewer } from '../../../site/subjects/viewer';
 import type { ApprovalRefusal } from '../../core/command';
 import type { Approval } from '../../core/model';
-import { trialRefusal } from '../../core/offers/trial';
+import { tryCommand } from '../../core/offers/try-command';
 import { exclusionReason } from '../../core/steps/steps';
 import { reassignableSeat } from '../../core/steps/vacancies';
 import { stageOf } from '../../core/verdict/listing';
@@ -97,7 +97,7 @@ export function createBulkActions(deps: BulkDeps, viewer: Viewer, requestId: str
     /** Avoids reading the facts for a command that is sure to be refused. Checks the new approver last. */
     async function predictRefusal(approval: Approval, command: StepCommand): Promise<ApprovalRefusal | undefined> {
       const role = await resolveCommandRole(roles, approval, { command: { ...command, by: { id } }, present: subject });
-      const refusal = trialRefusal(approval, { ...command, by: { id, role } }, clock.now());
+      const refusal = tryCommand(approval, { ...command, by: { id, role } }, clock.now());
       // A viewer who may not fill a deactivated approver's seat gets `not-an-approver`, which would mislead them here.
       if (refusal === 'not-an-approver' && isEmptySeat(approval, command)) return 'not-allowed';
       if (refusal !== undefined) return refusal;

@@ -1,5 +1,5 @@
-import { auditKey, parseEntry } from '../../../base/ledger/audit';
 import type { Store } from '../../../base/ports';
+import { auditKey, parseEntry } from '../../../base/runtime/audit';
 import { withoutNewer } from '../../../base/shared/newer-rows';
 import type { TextWithPeople } from '../../../base/shared/text/with-people';
 import { valuesWhenApproved } from '../../core/content/outcome-changes';

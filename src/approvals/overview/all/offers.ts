@@ -2,7 +2,7 @@ import type { AccountId, Instant, PersonId } from '../../../base/shared/brand';
 import { JIRA_ADMIN } from '../../core/authority';
 import type { AdminRole, Approval } from '../../core/model';
 import { ANY_TEXT, ANYONE } from '../../core/offers/offers';
-import { commandOffer } from '../../core/offers/trial';
+import { commandOffer } from '../../core/offers/try-command';
 import type { ApprovalPersonCommand } from '../../core/person-command';
 import { indexesOf } from '../../core/steps/steps';
 import { reassignableIn } from '../../core/steps/vacancies';

@@ -1,5 +1,5 @@
-import { isTimeUp } from '../../../base/ledger/time-left';
 import type { Clock, Store } from '../../../base/ports';
+import { isTimeUp } from '../../../base/runtime/time-left';
 import type { ApprovalId } from '../../../base/shared/brand';
 import type { ViewerNames } from '../../../site/subjects/access/viewer-names';
 import type { SubjectKey } from '../../../site/subjects/core/model';

@@ -1,6 +1,6 @@
 import { createCipheriv, createDecipheriv, createHmac } from 'node:crypto';
-import { createSigningKey } from '../../../base/ledger/signing-key';
 import type { Ports } from '../../../base/ports';
+import { createSigningKey } from '../../../base/runtime/signing-key';
 
 const CIPHER = 'aes-256-ctr';
 const IV_BYTES = 16;

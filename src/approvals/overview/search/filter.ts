@@ -2,13 +2,13 @@ import type { AccountId, DefinitionId, Instant, PersonId } from '../../../base/s
 import { hasWords } from '../../../base/shared/names';
 import type { SubjectName } from '../../../site/subjects/core/model';
 import { isInSpace } from '../../../site/subjects/core/spaces';
+import { realRequestersOf } from '../../core/editors/passive-editors';
 import type { Approval, Approver, Step } from '../../core/model';
 import { changeRequestIn, deciderOf, isUndecided } from '../../core/steps/steps';
 import { vacatedIn } from '../../core/steps/vacancies';
 import { awaitsModerator, closingModeratorOf } from '../../core/steps/vote';
 import { deactivatedIn, isRunning, undecidedIn } from '../../core/steps/waiting';
 import { stepsByDefinedStep } from '../../core/table/rows';
-import { realRequestersOf } from '../../core/turns/passive-editors';
 import {
   type IndexedStage,
   indexedStageOf,

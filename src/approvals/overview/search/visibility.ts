@@ -1,4 +1,4 @@
-import { isTimeUp } from '../../../base/ledger/time-left';
+import { isTimeUp } from '../../../base/runtime/time-left';
 import { inChunks, inParallelUpTo, inSequence } from '../../../base/shared/parallel';
 import { confirmByCounts } from '../../../clients/atlassian/counting';
 import { SUBJECT_KINDS, type Subject, subjectRef } from '../../../site/subjects/core/model';

@@ -3,14 +3,14 @@ import { SKIP_CACHE } from '../../../base/shared/durations';
 import type { Quota } from '../../../clients/atlassian/quota';
 import { NEW_WORK_POINTS, nextHour } from '../../../clients/atlassian/share';
 import type { SubjectState } from '../../../site/subjects/core/model';
-import type { Approval, EditRenewalFault } from '../../core/model';
 import {
   awaitsEditRenewal,
   editRenewalAt,
   faultOfEditors,
   renewalRequestersOf,
   renewsEdits,
-} from '../../core/turns/edit-renewal';
+} from '../../core/editors/edit-renewal';
+import type { Approval, EditRenewalFault } from '../../core/model';
 import { takenOverBy, turnRequestIdOf, withPeopleOf } from '../../core/turns/next-request';
 import { renewalOf } from '../../core/verdict/follow-up';
 import { seriesOf } from '../../core/verdict/verdict';

@@ -6,11 +6,11 @@ import type { Confluence } from '../../../clients/atlassian/confluence/confluenc
 import { isFileReplaced } from '../../../site/subjects/core/changes';
 import { currentContent, isOutdatedByEdits } from '../../core/approval';
 import { isDirect } from '../../core/direct';
+import { renewsEdits } from '../../core/editors/edit-renewal';
+import { editorsOf } from '../../core/editors/edit-state';
+import { authorsKnownTo, digestBefore, needsEveryEditor } from '../../core/editors/editors';
 import type { SubjectReading } from '../../core/fresh';
 import type { Approval } from '../../core/model';
-import { renewsEdits } from '../../core/turns/edit-renewal';
-import { editorsOf } from '../../core/turns/edit-state';
-import { authorsKnownTo, digestBefore, needsEveryEditor } from '../../core/turns/editors';
 import type { Definitions } from '../../definition/definitions';
 import type { ApproverLookup } from '../approver-lookup';
 import {

@@ -11,9 +11,9 @@ import { watchesListedFiles } from '../../../site/subjects/core/watched';
 import type { VersionChangeDeps, VersionChanges, VersionRange } from '../../../site/subjects/earlier/version-changes';
 import { currentFingerprint } from '../../core/approval';
 import { checkedVersionOf } from '../../core/content/deleted-versions';
+import { MAX_EDITORS } from '../../core/editors/edit-state';
 import type { PageAuthors } from '../../core/fresh';
 import type { Approval } from '../../core/model';
-import { MAX_EDITORS } from '../../core/turns/edit-state';
 
 /**
  * Finds everyone whom Confluence names for a change to a page. A version's author is only the person who published it.

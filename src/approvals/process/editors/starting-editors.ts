@@ -2,8 +2,8 @@ import type { SubjectState } from '../../../site/subjects/core/model';
 import type { VersionChanges } from '../../../site/subjects/earlier/version-changes';
 import { isSameContent } from '../../core/approval';
 import { closingContent } from '../../core/content/page-versions';
+import { authorsKnownTo, needsEveryEditor, withEditors } from '../../core/editors/editors';
 import type { Approval } from '../../core/model';
-import { authorsKnownTo, needsEveryEditor, withEditors } from '../../core/turns/editors';
 import { editorSourceOf, withInheritedEditors } from '../../core/turns/next-request';
 import { checkVersions, type VersionCheckDeps } from '../version-check';
 import {

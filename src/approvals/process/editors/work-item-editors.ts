@@ -6,15 +6,15 @@ import type { SubjectState } from '../../../site/subjects/core/model';
 import { currentContent, currentFingerprint } from '../../core/approval';
 import { withExcusedFiles } from '../../core/content/new-files';
 import { editsIn, writtenFields } from '../../core/content/own-writes';
-import type { PageAuthors, SubjectReading } from '../../core/fresh';
-import type { Approval } from '../../core/model';
-import { needsEveryEditor } from '../../core/turns/editors';
+import { needsEveryEditor } from '../../core/editors/editors';
 import {
   changesKnownTo,
   editorsInChangelog,
   type NoticedEdit,
   reachesBackTo,
-} from '../../core/turns/work-item-editors';
+} from '../../core/editors/work-item-editors';
+import type { PageAuthors, SubjectReading } from '../../core/fresh';
+import type { Approval } from '../../core/model';
 import { readWatchedContent } from '../content/watched-content';
 import { toAuthors, type WriterDeps } from './page-writers';
 

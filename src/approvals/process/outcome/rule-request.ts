@@ -1,8 +1,8 @@
 import { outdates } from '../../core/content/outdated';
+import { isShelvedOrDormant } from '../../core/editors/edit-state';
 import type { FieldSource } from '../../core/fields/fields';
 import type { Approval, RenewalFault } from '../../core/model';
 import { isRequestedAgainByBaton, stopsMeetingRule } from '../../core/rule/watch-rule';
-import { isShelvedOrDormant } from '../../core/turns/edit-state';
 import { renewalOf } from '../../core/verdict/follow-up';
 import { seriesOf, successorsOf } from '../../core/verdict/verdict';
 import type { StoredApproval } from '../../store/store';

@@ -1,7 +1,7 @@
 import type * as z from 'zod/mini';
-import { runChainStep } from '../../../base/ledger/background/chain';
-import { queueKeptTask } from '../../../base/ledger/background/kept-tasks';
-import { isTimeUp } from '../../../base/ledger/time-left';
+import { runChainStep } from '../../../base/runtime/background/chain';
+import { queueKeptTask } from '../../../base/runtime/background/kept-tasks';
+import { isTimeUp } from '../../../base/runtime/time-left';
 import { isDirect } from '../../core/direct';
 import type { Approval } from '../../core/model';
 import { hasReasonForTurn } from '../../core/turns/commands';

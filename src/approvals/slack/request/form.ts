@@ -1,7 +1,7 @@
 import type { ModalView } from '@slack/types';
 import { APP_NAME } from '../../../base/app-names';
-import { taskDelaySeconds } from '../../../base/ledger/judge';
 import type { CommandTask } from '../../../base/ports';
+import { taskDelaySeconds } from '../../../base/runtime/judge';
 import { type Instant, toDefinitionId } from '../../../base/shared/brand';
 import { describeError, NotConnectedError, PausedError, TransientError } from '../../../base/shared/errors';
 import { parseJson } from '../../../base/shared/http-answer';

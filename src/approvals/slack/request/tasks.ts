@@ -1,7 +1,7 @@
 import type { KnownBlock } from '@slack/types';
 import * as z from 'zod/mini';
-import { answerTo } from '../../../base/ledger/submission';
-import { defineTask } from '../../../base/ledger/task';
+import { answerTo } from '../../../base/runtime/submission';
+import { defineTask } from '../../../base/runtime/task';
 import type { SlackOrigin } from '../../../messaging/bridge/requests/parse';
 
 const { team, user, userTeam } = answerTo.shape;

@@ -1,5 +1,5 @@
-import { throwIfTimeUp } from '../../../base/ledger/time-left';
 import type { Ports } from '../../../base/ports';
+import { throwIfTimeUp } from '../../../base/runtime/time-left';
 import type { AccountId } from '../../../base/shared/brand';
 import { SKIP_CACHE } from '../../../base/shared/durations';
 import {

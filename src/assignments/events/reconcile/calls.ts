@@ -1,5 +1,5 @@
-import { type AuditEntry, createAudit } from '../../../base/ledger/audit';
 import type { Ports } from '../../../base/ports';
+import { type AuditEntry, createAudit } from '../../../base/runtime/audit';
 import { type Answer, answered } from '../../../base/shared/answer';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { Quota } from '../../../clients/atlassian/quota';

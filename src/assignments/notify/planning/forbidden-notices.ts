@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
-import { auditKey } from '../../../base/ledger/audit';
-import { keyPart, retryOnConflict, writeNext } from '../../../base/ledger/document';
 import type { Ports } from '../../../base/ports';
+import { auditKey } from '../../../base/runtime/audit';
+import { keyPart, retryOnConflict, writeNext } from '../../../base/runtime/document';
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import { readOrThrow } from '../../../base/shared/parse';

@@ -1,4 +1,4 @@
-import type { OutboxEntry } from '../../../base/ledger/record';
+import type { OutboxEntry } from '../../../base/runtime/record';
 import type { AccountId } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import { RETENTION_DAYS } from '../../../features/retention/period';

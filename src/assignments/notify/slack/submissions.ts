@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { ChangeOptions, Records } from '../../../base/ledger/record';
-import { storeClick } from '../../../base/ledger/stored-clicks';
-import type { Submission } from '../../../base/ledger/submission';
 import type { Clock } from '../../../base/ports';
+import type { ChangeOptions, Records } from '../../../base/runtime/record';
+import { storeClick } from '../../../base/runtime/stored-clicks';
+import type { Submission } from '../../../base/runtime/submission';
 import { err, ok } from '../../../base/shared/result';
 import type { ClickOutcome, RefusedClick } from '../../../messaging/bridge/engine';
 import { refusedBy } from '../../../messaging/bridge/words';

@@ -1,6 +1,6 @@
 import type { ModalView, PlainTextOption } from '@slack/types';
 import * as z from 'zod/mini';
-import type { CommandId } from '../../../base/ledger/record';
+import type { CommandId } from '../../../base/runtime/record';
 import { toAccountId } from '../../../base/shared/brand';
 import { err, ok } from '../../../base/shared/result';
 import type { SlackExample } from '../../../features/module';

@@ -1,6 +1,6 @@
-import type { CommandId } from '../../../base/ledger/record';
-import { isTimeUp } from '../../../base/ledger/time-left';
 import type { Ports } from '../../../base/ports';
+import type { CommandId } from '../../../base/runtime/record';
+import { isTimeUp } from '../../../base/runtime/time-left';
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { lazilyFor } from '../../../base/shared/lazily';
 import { inParallel, inSequence } from '../../../base/shared/parallel';

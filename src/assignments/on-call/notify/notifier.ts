@@ -1,7 +1,7 @@
-import type { OutboxEntry } from '../../../base/ledger/record';
-import { createRecords } from '../../../base/ledger/record';
-import { createRelay } from '../../../base/ledger/relay';
 import type { Ports } from '../../../base/ports';
+import type { OutboxEntry } from '../../../base/runtime/record';
+import { createRecords } from '../../../base/runtime/record';
+import { createRelay } from '../../../base/runtime/relay';
 import { toAccountId } from '../../../base/shared/brand';
 import { lazily } from '../../../base/shared/lazily';
 import { NEVER } from '../../../base/time/instant';

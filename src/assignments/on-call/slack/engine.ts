@@ -1,6 +1,6 @@
-import { type CommandId, createRecords } from '../../../base/ledger/record';
-import type { Receipt } from '../../../base/ledger/submission';
 import type { Ports } from '../../../base/ports';
+import { type CommandId, createRecords } from '../../../base/runtime/record';
+import type { Receipt } from '../../../base/runtime/submission';
 import { entryOf, readOrThrow } from '../../../base/shared/parse';
 import { err, ok } from '../../../base/shared/result';
 import type { ClickOutcome, CommandSource, SlackEngine, SlackRecord } from '../../../messaging/bridge/engine';

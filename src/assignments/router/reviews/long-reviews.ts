@@ -1,5 +1,5 @@
-import { retryOnConflict } from '../../../base/ledger/document';
 import type { Ports } from '../../../base/ports';
+import { retryOnConflict } from '../../../base/runtime/document';
 import { MINUTE_MS } from '../../../base/shared/durations';
 import { describeError, PermanentError } from '../../../base/shared/errors';
 import { LANES, type LaneName } from '../../core/codes';

@@ -1,7 +1,7 @@
-import { INDEX_LAG_SECONDS } from '../../../base/ledger/alarm';
-import { queueKeptTask } from '../../../base/ledger/background/kept-tasks';
-import { observeRefusal } from '../../../base/ledger/observations';
 import type { Ports } from '../../../base/ports';
+import { INDEX_LAG_SECONDS } from '../../../base/runtime/alarm';
+import { queueKeptTask } from '../../../base/runtime/background/kept-tasks';
+import { observeRefusal } from '../../../base/runtime/observations';
 import { type AccountId, toAccountId } from '../../../base/shared/brand';
 import { MAX_DELAY_SECONDS } from '../../../base/shared/durations';
 import { describeError, PermanentError } from '../../../base/shared/errors';

@@ -1,4 +1,4 @@
-import { isAboutToEnd } from '../../../base/ledger/time-left';
+import { isAboutToEnd } from '../../../base/runtime/time-left';
 import { type Answer, answered, refused } from '../../../base/shared/answer';
 import type { Instant } from '../../../base/shared/brand';
 import { loadZones } from '../../../base/time/zone';

@@ -1,14 +1,14 @@
 import * as z from 'zod/mini';
-import { keyPart } from '../../../base/ledger/document';
+import type { Ports } from '../../../base/ports';
+import { keyPart } from '../../../base/runtime/document';
 import {
   type Codec,
   createRecords,
   oldestPendingAt,
   type Records,
   type StoredRecord,
-} from '../../../base/ledger/record';
-import { submissionShape } from '../../../base/ledger/submission';
-import type { Ports } from '../../../base/ports';
+} from '../../../base/runtime/record';
+import { submissionShape } from '../../../base/runtime/submission';
 import { toAccountId } from '../../../base/shared/brand';
 import { type DeepReadonly, readOrThrow } from '../../../base/shared/parse';
 import { err, ok } from '../../../base/shared/result';

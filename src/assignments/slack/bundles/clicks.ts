@@ -1,5 +1,5 @@
-import type { CommandId } from '../../../base/ledger/record';
-import type { Receipt } from '../../../base/ledger/submission';
+import type { CommandId } from '../../../base/runtime/record';
+import type { Receipt } from '../../../base/runtime/submission';
 import { isKeyOf, readOrThrow } from '../../../base/shared/parse';
 import { err, ok } from '../../../base/shared/result';
 import type {

@@ -1,7 +1,7 @@
-import { hasSubmissions } from '../../../base/ledger/stored-clicks';
-import type { Submission } from '../../../base/ledger/submission';
-import { clickedIn } from '../../../base/ledger/submission';
 import type { Ports } from '../../../base/ports';
+import { hasSubmissions } from '../../../base/runtime/stored-clicks';
+import type { Submission } from '../../../base/runtime/submission';
+import { clickedIn } from '../../../base/runtime/submission';
 import type { AccountId } from '../../../base/shared/brand';
 import { describeError, UnreadableError } from '../../../base/shared/errors';
 import { inParallelUpTo, inSequence } from '../../../base/shared/parallel';

@@ -1,4 +1,4 @@
-import { hasSubmissions } from '../../../base/ledger/stored-clicks';
+import { hasSubmissions } from '../../../base/runtime/stored-clicks';
 import { accountsAmong } from '../../../base/shared/brand';
 import { officeHoursIn } from '../../../base/time/office-hours';
 import { CLOSING_EMAIL, type Notification } from '../../../messaging/core/model';

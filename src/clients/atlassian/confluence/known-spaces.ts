@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { createCache } from '../../../base/ledger/cache';
+import { createCache } from '../../../base/runtime/cache';
 import { DAY_MS } from '../../../base/shared/durations';
 import { TransientError } from '../../../base/shared/errors';
 

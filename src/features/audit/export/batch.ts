@@ -1,5 +1,5 @@
-import { type AuditEntry, auditKey } from '../../../base/ledger/audit';
-import { comparedCharsOf } from '../../../base/ledger/change-log';
+import { type AuditEntry, auditKey } from '../../../base/runtime/audit';
+import { comparedCharsOf } from '../../../base/runtime/change-log';
 import { evidenceIn } from '../../../messaging/delivery/history/evidence';
 import type { SubjectKey } from '../../../site/subjects/core/model';
 import { loadReplays } from '../../history/replay-log';

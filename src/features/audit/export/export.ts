@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
-import type { AuditEntry } from '../../../base/ledger/audit';
-import { comparedCharsOf } from '../../../base/ledger/change-log';
-import { pauseMsAfter, queryPages } from '../../../base/ledger/paging';
 import type { EntityName, Ports, Store } from '../../../base/ports';
+import type { AuditEntry } from '../../../base/runtime/audit';
+import { comparedCharsOf } from '../../../base/runtime/change-log';
+import { pauseMsAfter, queryPages } from '../../../base/runtime/paging';
 import { type Answer, answered, refused } from '../../../base/shared/answer';
 import type { Administrator, Instant } from '../../../base/shared/brand';
 import { MINUTE_MS } from '../../../base/shared/durations';

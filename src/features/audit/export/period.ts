@@ -1,4 +1,4 @@
-import type { AuditEntry } from '../../../base/ledger/audit';
+import type { AuditEntry } from '../../../base/runtime/audit';
 import type { Instant } from '../../../base/shared/brand';
 import { countComparable } from '../changes';
 import { type MessageDeps, readPage, withoutRepeatedEntries } from '../messages/read';

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { type Audit, type AuditEntry, toAuditWrite } from '../../../base/ledger/audit';
 import type { Ports } from '../../../base/ports';
+import { type Audit, type AuditEntry, toAuditWrite } from '../../../base/runtime/audit';
 import { readOrThrow } from '../../../base/shared/parse';
 import { HIDDEN_SUBJECT, type ViewerNames } from '../../../site/subjects/access/viewer-names';
 import { subjectRef } from '../../../site/subjects/core/model';

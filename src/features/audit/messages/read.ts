@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { type AuditEntry, parseEntry } from '../../../base/ledger/audit';
 import type { EntityQuery, Store } from '../../../base/ports';
+import { type AuditEntry, parseEntry } from '../../../base/runtime/audit';
 import { evidencePrefix, toEvidenceEntry } from '../../../messaging/delivery/history/evidence';
 import type { NotificationStore } from '../../../messaging/delivery/store';
 

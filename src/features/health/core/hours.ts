@@ -1,4 +1,4 @@
-import type { HealthSample } from '../../../base/ledger/samples';
+import type { HealthSample } from '../../../base/runtime/samples';
 import type { Instant } from '../../../base/shared/brand';
 import { HOUR_MS, hourOf, MINUTE_MS } from '../../../base/shared/durations';
 import { mergeHistograms, percentile } from '../../../base/shared/histogram';

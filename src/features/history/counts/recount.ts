@@ -1,5 +1,5 @@
-import { runChainStep } from '../../../base/ledger/background/chain';
 import type { Ports } from '../../../base/ports';
+import { runChainStep } from '../../../base/runtime/background/chain';
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../../base/shared/durations';
 import type { MessageCounts } from '../contract';

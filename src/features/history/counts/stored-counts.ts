@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { defineDocument } from '../../../base/ledger/define-document';
+import { defineDocument } from '../../../base/runtime/define-document';
 import type { DeepReadonly } from '../../../base/shared/parse';
 
 const rowTimes = z.object({ times: z.readonly(z.array(z.number())), cutAt: z.optional(z.number()) });

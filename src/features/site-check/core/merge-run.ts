@@ -1,4 +1,4 @@
-import type { Observation, Observations } from '../../../base/ledger/observations';
+import type { Observation, Observations } from '../../../base/runtime/observations';
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import type { RecentPage } from '../../../clients/atlassian/confluence/probes';

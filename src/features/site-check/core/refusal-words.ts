@@ -1,4 +1,4 @@
-import type { ObservedRefusal, OptionalCall } from '../../../base/ledger/observations';
+import type { ObservedRefusal, OptionalCall } from '../../../base/runtime/observations';
 
 export const UPDATE = 'Accept any pending update of the app.';
 const ROUTED_SPACES = 'Check that Baton can browse and edit in each space that has routing rules.';

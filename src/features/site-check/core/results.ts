@@ -1,4 +1,4 @@
-import type { Observation, Observations, ObservedRefusal } from '../../../base/ledger/observations';
+import type { Observation, Observations, ObservedRefusal } from '../../../base/runtime/observations';
 import type { Instant } from '../../../base/shared/brand';
 import { HOUR_MS, MINUTE_MS } from '../../../base/shared/durations';
 import type { SiteCheckId } from '../contract';

@@ -1,4 +1,4 @@
-import { retryAt } from '../../../base/ledger/judge';
+import { retryAt } from '../../../base/runtime/judge';
 import type { Instant } from '../../../base/shared/brand';
 import { type Notification, type Reason, WITHHELD } from '../../../messaging/core/model';
 import { suppress } from '../../../messaging/core/progress';

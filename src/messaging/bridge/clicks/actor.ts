@@ -1,4 +1,4 @@
-import type { ReplyTarget } from '../../../base/ledger/submission';
+import type { ReplyTarget } from '../../../base/runtime/submission';
 import type { AccountId, PersonId, SlackTeamId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { SlackMessageRef } from '../../../clients/slack/client';

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { writeNext } from '../../../base/ledger/document';
-import type { ReplyTarget, Submission } from '../../../base/ledger/submission';
-import { clickedIn, clickedRowKey } from '../../../base/ledger/submission';
 import type { Clock, Log, Store } from '../../../base/ports';
+import { writeNext } from '../../../base/runtime/document';
+import type { ReplyTarget, Submission } from '../../../base/runtime/submission';
+import { clickedIn, clickedRowKey } from '../../../base/runtime/submission';
 import { describeError, PermanentError, TransientError, UnknownOutcomeError } from '../../../base/shared/errors';
 import type { SlackClient } from '../../../clients/slack/client';
 import { type AnswerButton, renderAnswer } from '../../blocks/render';

@@ -1,3 +1,4 @@
+import type { Log, TaskQueue } from '../../../base/ports';
 import {
   type ClickedCopy,
   type ClickedPlace,
@@ -5,8 +6,7 @@ import {
   clickedIn,
   clickedRowKey,
   copyIn,
-} from '../../../base/ledger/submission';
-import type { Log, TaskQueue } from '../../../base/ports';
+} from '../../../base/runtime/submission';
 import { describeError } from '../../../base/shared/errors';
 import type { SlackClient } from '../../../clients/slack/client';
 import { progressBlock, withProgress } from '../../blocks/click-progress';

@@ -1,5 +1,5 @@
-import type { ReplyTarget } from '../../../base/ledger/submission';
 import type { Clock } from '../../../base/ports';
+import type { ReplyTarget } from '../../../base/runtime/submission';
 import type { Instant } from '../../../base/shared/brand';
 import { describeError } from '../../../base/shared/errors';
 import { ok } from '../../../base/shared/result';

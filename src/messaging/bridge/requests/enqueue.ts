@@ -1,7 +1,7 @@
-import type { KeptTaskPorts } from '../../../base/ledger/background/kept-tasks';
-import type { ClickedCopy } from '../../../base/ledger/submission';
-import { taskBody } from '../../../base/ledger/task';
 import type { Log } from '../../../base/ports';
+import type { KeptTaskPorts } from '../../../base/runtime/background/kept-tasks';
+import type { ClickedCopy } from '../../../base/runtime/submission';
+import { taskBody } from '../../../base/runtime/task';
 import { describeError } from '../../../base/shared/errors';
 import type { SlackTask, slackTask } from './tasks';
 
@@ -14,7 +14,7 @@ export const createEnqueue =
     // The other tasks answer a person, who can ask again, and would be confused by an answer an hour later.
     const reportsChange = task.type === 'connection' || task.type === 'delegations';
     if (!reportsChange) return ports.queue.push('commands', body, delaySeconds);
-    const { queueKeptTask } = await import('../../../base/ledger/background/kept-tasks');
+    const { queueKeptTask } = await import('../../../base/runtime/background/kept-tasks');
     await queueKeptTask(ports, body, delaySeconds);
   };
 

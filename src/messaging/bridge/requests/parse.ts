@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { KnownBlock } from '@slack/types';
 import * as z from 'zod/mini';
-import { anyText, optionalText } from '../../../base/ledger/schema-parts';
+import { anyText, optionalText } from '../../../base/runtime/schema-parts';
 import { type SlackTeamId, type SlackUserId, toSlackTeamId, toSlackUserId } from '../../../base/shared/brand';
 import { parseJson } from '../../../base/shared/http-answer';
 import { MORE, REQUEST_FORM } from '../../blocks/actions';

@@ -1,5 +1,5 @@
-import type { ReplyTarget } from '../../../base/ledger/submission';
 import type { HttpFetch, Log } from '../../../base/ports';
+import type { ReplyTarget } from '../../../base/runtime/submission';
 import { describeError, PermanentError } from '../../../base/shared/errors';
 import { neverSent } from '../../../base/shared/http-answer';
 import type { Message } from '../../../clients/slack/client';

@@ -87,7 +87,7 @@ export function createRequests({ clock, log, connections, refused: noteRefused, 
   }
 
   async function logRefusal(source: WebTriggerKey, reason: string, { body }: SlackRequest): Promise<void> {
-    const { describeRefusal } = await import('../../../base/ledger/tracing');
+    const { describeRefusal } = await import('../../../base/runtime/tracing');
     log.warn('slack-request-refused', describeRefusal(source, reason, body));
   }
 

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { answerTo, clickedCopy, waitingModal } from '../../../base/ledger/submission';
-import { defineTask } from '../../../base/ledger/task';
+import { answerTo, clickedCopy, waitingModal } from '../../../base/runtime/submission';
+import { defineTask } from '../../../base/runtime/task';
 import { toAccountId, toSlackTeamId, toSlackUserId } from '../../../base/shared/brand';
 import { type ConnectionEvent, connectionEvent } from '../../workspaces/events';
 

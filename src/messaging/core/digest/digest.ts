@@ -1,5 +1,5 @@
-import { type Claim, isHeld, takeClaim } from '../../../base/ledger/claim';
-import type { RetryDecision } from '../../../base/ledger/judge';
+import { type Claim, isHeld, takeClaim } from '../../../base/runtime/claim';
+import type { RetryDecision } from '../../../base/runtime/judge';
 import type { Instant } from '../../../base/shared/brand';
 import type { DeliveryRoute } from '../mechanism';
 import type { Reason } from '../model';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { createCache } from '../../../base/ledger/cache';
 import type { Clock, Store } from '../../../base/ports';
+import { createCache } from '../../../base/runtime/cache';
 import {
   type AccountId,
   type SlackTeamId,

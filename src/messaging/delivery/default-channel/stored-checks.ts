@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { keyPart } from '../../../base/ledger/document';
 import type { Store } from '../../../base/ports';
+import { keyPart } from '../../../base/runtime/document';
 import { type Instant, toSlackTeamId, toSlackUserId } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import type { DeepReadonly } from '../../../base/shared/parse';

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { keyPart } from '../../../base/ledger/document';
 import type { Clock, Store } from '../../../base/ports';
+import { keyPart } from '../../../base/runtime/document';
 import { type AccountId, isExternal, isFormer } from '../../../base/shared/brand';
 import { HOUR_MS } from '../../../base/shared/durations';
 import { inSequence } from '../../../base/shared/parallel';

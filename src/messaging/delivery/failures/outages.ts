@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
-import { defineDocument, type Versioned } from '../../../base/ledger/define-document';
-import { retryOnConflict } from '../../../base/ledger/document';
-import { isRateLimit } from '../../../base/ledger/judge';
 import type { Ports, StoreRef } from '../../../base/ports';
+import { defineDocument, type Versioned } from '../../../base/runtime/define-document';
+import { retryOnConflict } from '../../../base/runtime/document';
+import { isRateLimit } from '../../../base/runtime/judge';
 import type { Instant, SlackTeamId } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import { describeError, PermanentError, TransientError, UnknownOutcomeError } from '../../../base/shared/errors';

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { listPlainValues, queryPages } from '../../../base/ledger/paging';
 import type { Ports, Store } from '../../../base/ports';
+import { listPlainValues, queryPages } from '../../../base/runtime/paging';
 import { DAY_MS } from '../../../base/shared/durations';
 import { isPropertyLate } from '../../core/next-action';
 import { markDelivered } from '../../core/progress';

@@ -1,5 +1,5 @@
-import { retryOnConflict } from '../../../base/ledger/document';
 import type { Store } from '../../../base/ports';
+import { retryOnConflict } from '../../../base/runtime/document';
 import { inParallelUpTo, MANY_AT_ONCE } from '../../../base/shared/parallel';
 import type { Notification, PlannedNotification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';

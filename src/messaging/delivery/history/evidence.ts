@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { type AuditEntry, toAuditWrite } from '../../../base/ledger/audit';
-import { keyPart } from '../../../base/ledger/document';
 import type { EntityWrite } from '../../../base/ports';
+import { type AuditEntry, toAuditWrite } from '../../../base/runtime/audit';
+import { keyPart } from '../../../base/runtime/document';
 import { toPersonId } from '../../../base/shared/brand';
 import { TOLD_IN_CHANNEL } from '../../core/channel/membership';
 import { type Kind, NOT_ASKED, type Notification, type Reason } from '../../core/model';

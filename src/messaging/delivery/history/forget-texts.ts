@@ -1,5 +1,5 @@
-import { queryPages } from '../../../base/ledger/paging';
 import type { Store } from '../../../base/ports';
+import { queryPages } from '../../../base/runtime/paging';
 import { ConflictError } from '../../../base/shared/errors';
 import { inParallel } from '../../../base/shared/parallel';
 import type { Transcript } from '../../core/model';

@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
-import { CLAIM_MS } from '../../../base/ledger/claim';
-import { defineDocument } from '../../../base/ledger/define-document';
-import { type DocumentStore, keyPart, retryOnConflict } from '../../../base/ledger/document';
 import type { Clock, TaskQueue } from '../../../base/ports';
+import { CLAIM_MS } from '../../../base/runtime/claim';
+import { defineDocument } from '../../../base/runtime/define-document';
+import { type DocumentStore, keyPart, retryOnConflict } from '../../../base/runtime/document';
 import type { Instant } from '../../../base/shared/brand';
 import { MINUTE_MS } from '../../../base/shared/durations';
 import { type ListRef, MAX_SINGLE_MESSAGES, type Notification } from '../../core/model';

@@ -1,7 +1,7 @@
-import { retryOnConflict } from '../../../base/ledger/document';
-import { isTimeUp } from '../../../base/ledger/time-left';
-import { causedBy } from '../../../base/ledger/tracing';
 import type { Clock, TaskQueue } from '../../../base/ports';
+import { retryOnConflict } from '../../../base/runtime/document';
+import { isTimeUp } from '../../../base/runtime/time-left';
+import { causedBy } from '../../../base/runtime/tracing';
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS, MAX_DELAY_SECONDS } from '../../../base/shared/durations';
 import { TransientError, UnavailableError } from '../../../base/shared/errors';

@@ -1,5 +1,5 @@
-import { retryOnConflict } from '../../../base/ledger/document';
 import type { Clock, TaskQueue } from '../../../base/ports';
+import { retryOnConflict } from '../../../base/runtime/document';
 import type { AccountId } from '../../../base/shared/brand';
 import type { SlackMessageRef } from '../../../clients/slack/client';
 import { LIST_MESSAGE } from '../../core/keys';

@@ -1,7 +1,7 @@
-import { timeLimitOf } from '../../../base/ledger/claim';
-import { isRateLimit, judge } from '../../../base/ledger/judge';
-import { assertTimeToSend, withTimeLimit } from '../../../base/ledger/time-left';
 import type { Clock } from '../../../base/ports';
+import { timeLimitOf } from '../../../base/runtime/claim';
+import { isRateLimit, judge } from '../../../base/runtime/judge';
+import { assertTimeToSend, withTimeLimit } from '../../../base/runtime/time-left';
 import type { Instant } from '../../../base/shared/brand';
 import { UnansweredWriteError, UnavailableError } from '../../../base/shared/errors';
 import { err, ok, type Result } from '../../../base/shared/result';

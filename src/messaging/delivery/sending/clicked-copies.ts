@@ -1,5 +1,5 @@
 import type { KnownBlock } from '@slack/types';
-import type { ClickedCopy } from '../../../base/ledger/submission';
+import type { ClickedCopy } from '../../../base/runtime/submission';
 import type { SlackTeamId } from '../../../base/shared/brand';
 import type { Message, SlackMessageRef } from '../../../clients/slack/client';
 import { mrkdwn } from '../../blocks/elements';

@@ -1,6 +1,6 @@
-import { hasTimeToSend, workEndsAt } from '../../../base/ledger/time-left';
-import { causedBy } from '../../../base/ledger/tracing';
 import type { Log, Store, StoreRef, TaskQueue } from '../../../base/ports';
+import { hasTimeToSend, workEndsAt } from '../../../base/runtime/time-left';
+import { causedBy } from '../../../base/runtime/tracing';
 import type { AccountId, Instant, SlackTeamId } from '../../../base/shared/brand';
 import { MAX_DELAY_SECONDS } from '../../../base/shared/durations';
 import { alongside, inParallel, inSequence } from '../../../base/shared/parallel';

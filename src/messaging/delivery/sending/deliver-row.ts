@@ -1,7 +1,7 @@
-import type { DocumentStore } from '../../../base/ledger/document';
-import { isAskedToWait, isOutageWait, type RetryDecision } from '../../../base/ledger/judge';
-import { causedBy } from '../../../base/ledger/tracing';
 import type { Wait } from '../../../base/ports';
+import type { DocumentStore } from '../../../base/runtime/document';
+import { isAskedToWait, isOutageWait, type RetryDecision } from '../../../base/runtime/judge';
+import { causedBy } from '../../../base/runtime/tracing';
 import type { Instant, SlackTeamId } from '../../../base/shared/brand';
 import { ConflictError } from '../../../base/shared/errors';
 import type { People } from '../../../site/people/core/model';

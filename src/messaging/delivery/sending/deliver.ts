@@ -1,4 +1,4 @@
-import { type ClickedRow, clickedRowKey } from '../../../base/ledger/submission';
+import { type ClickedRow, clickedRowKey } from '../../../base/runtime/submission';
 import { isFormer } from '../../../base/shared/brand';
 import { inChunks, inParallel, inSequence } from '../../../base/shared/parallel';
 import { parseOrThrow } from '../../../base/shared/parse';

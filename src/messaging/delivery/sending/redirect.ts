@@ -1,5 +1,5 @@
-import { isHeld } from '../../../base/ledger/claim';
 import type { Clock, TaskQueue } from '../../../base/ports';
+import { isHeld } from '../../../base/runtime/claim';
 import type { AccountId, SlackTeamId, SlackUserId } from '../../../base/shared/brand';
 import { TransientError } from '../../../base/shared/errors';
 import { inParallel } from '../../../base/shared/parallel';

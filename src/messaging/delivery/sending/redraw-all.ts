@@ -1,5 +1,5 @@
-import { queryPages } from '../../../base/ledger/paging';
 import type { Store, TaskQueue } from '../../../base/ports';
+import { queryPages } from '../../../base/runtime/paging';
 import { ConflictError } from '../../../base/shared/errors';
 import { inParallel } from '../../../base/shared/parallel';
 import { isShownInSlack, type Notification } from '../../core/model';

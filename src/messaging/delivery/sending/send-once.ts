@@ -1,6 +1,6 @@
-import type { RetryDecision } from '../../../base/ledger/judge';
-import { assertTimeToSend } from '../../../base/ledger/time-left';
 import type { Clock, Log } from '../../../base/ports';
+import type { RetryDecision } from '../../../base/runtime/judge';
+import { assertTimeToSend } from '../../../base/runtime/time-left';
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import {
   describeError,

@@ -1,5 +1,5 @@
-import { CLAIM_MS } from '../../../base/ledger/claim';
 import type { Clock, EntityWrite, Log, Wait } from '../../../base/ports';
+import { CLAIM_MS } from '../../../base/runtime/claim';
 import { ConflictError, describeError } from '../../../base/shared/errors';
 import type { Notification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';

@@ -10,7 +10,7 @@ import type { RenderContext, Snapshot } from '../../core/notifier';
 /** A row to deliver, with the snapshot of its record. */
 export type DeliveryContext = RenderContext & { readonly snapshot: Snapshot };
 
-/** One function for each kind of delivery. All throw errors that `ledger/judge` understands. */
+/** One function for each kind of delivery. All throw errors that `runtime/judge` understands. */
 export type Surfaces = {
   /** Returns the location of the posted message. */
   post(context: DeliveryContext): Promise<SlackMessage>;

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { createCache } from '../../../base/ledger/cache';
 import type { Ports } from '../../../base/ports';
+import { createCache } from '../../../base/runtime/cache';
 import type { AccountId } from '../../../base/shared/brand';
 import { MINUTE_MS } from '../../../base/shared/durations';
 import type { Subject } from '../core/model';

@@ -1,5 +1,5 @@
-import { isTimeUp } from '../../../base/ledger/time-left';
 import type { Clock } from '../../../base/ports';
+import { isTimeUp } from '../../../base/runtime/time-left';
 import { PermanentError, UnreadableError } from '../../../base/shared/errors';
 import { lazilyFor } from '../../../base/shared/lazily';
 import { inParallel } from '../../../base/shared/parallel';

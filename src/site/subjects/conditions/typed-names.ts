@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { createCache } from '../../../base/ledger/cache';
-import { isTimeUp } from '../../../base/ledger/time-left';
+import { createCache } from '../../../base/runtime/cache';
+import { isTimeUp } from '../../../base/runtime/time-left';
 import { DAY_MS } from '../../../base/shared/durations';
 import { isSameName, textKey } from '../../../base/shared/names';
 import { inParallel } from '../../../base/shared/parallel';

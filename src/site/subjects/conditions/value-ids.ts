@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { isTimeUp } from '../../../base/ledger/time-left';
+import { isTimeUp } from '../../../base/runtime/time-left';
 import { inParallel } from '../../../base/shared/parallel';
 import { type MapIds, mapListValues, namedListValuesIn, type UnmatchedName } from '../core/naming';
 import {

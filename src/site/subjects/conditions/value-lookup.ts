@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { isTimeUp } from '../../../base/ledger/time-left';
+import { isTimeUp } from '../../../base/runtime/time-left';
 import { PermanentError, UnreadableError } from '../../../base/shared/errors';
 import { fieldTypeOf, LIST_KINDS, type ListKind } from '../../../base/shared/fields';
 import { lazily, lazilyFor, lazilyForEach } from '../../../base/shared/lazily';

@@ -1,5 +1,5 @@
-import { isTimeUp } from '../../../base/ledger/time-left';
 import type { Ports } from '../../../base/ports';
+import { isTimeUp } from '../../../base/runtime/time-left';
 import { list } from '../../../base/shared/format';
 import { textKey } from '../../../base/shared/names';
 import { inParallel } from '../../../base/shared/parallel';

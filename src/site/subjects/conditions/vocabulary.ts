@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { createCache } from '../../../base/ledger/cache';
 import { isIncompleteList } from '../../../base/outside-lists';
+import { createCache } from '../../../base/runtime/cache';
 import type { AccountId } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import { lazily, lazilyFor, lazilyForEach } from '../../../base/shared/lazily';

@@ -19,7 +19,7 @@ import { withoutCutToken } from '../core/person-token';
 import { LISTED_FILES, watchedParts, watchesListedFiles } from '../core/watched';
 import { excerptOfRichText } from '../document/plain-text';
 import { frozenText } from './frozen-text';
-import { toTree2 } from './ignored-2';
+import { toTree2 } from './ignored-in-both-formats';
 import { type Element, serialize, type Tree, tagOf, withSingleSpaces } from './tree';
 
 /**
@@ -27,7 +27,7 @@ import { type Element, serialize, type Tree, tagOf, withSingleSpaces } from './t
  * page's title or body), and one digest of all those hashes. The content has changed if the digest has.
  *
  * A scheme is a way of hashing. `text` and `formatted-text` hash a part's text. `tree-1` hashes its markup, apart from
- * what `ignored.ts` lists, and `tree-2` also leaves out what `ignored-2.ts` lists.
+ * what `ignored.ts` lists, and `tree-2` also leaves out what `ignored-in-both-formats.ts` lists.
  */
 
 /**

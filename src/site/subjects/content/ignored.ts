@@ -1,7 +1,7 @@
 import { type Attributes, type Element, elementsIn, ownText } from './tree';
 
 /**
- * The markup whose changes don't outdate an approval. `ignored-2.ts` adds to it, and anything else counts as content.
+ * The markup whose changes don't outdate an approval. `ignored-in-both-formats.ts` adds to it, and anything else counts as content.
  * Running approvals rely on this list to compare content, so to change it, add a scheme (see `fingerprint.ts`).
  *
  * The names are those of Jira's ADF and of Confluence's storage format. In the tables, `'td th': 'width height'` means

@@ -7,7 +7,7 @@ import { LISTED_FILES } from '../core/watched';
 import { includedPagesIn } from '../document/included-pages';
 import { plainTextOf } from '../document/plain-text';
 import { fileVersionOf } from './fingerprint';
-import { isOwnFile } from './ignored-2';
+import { isOwnFile } from './ignored-in-both-formats';
 import { listedFilesIn, textOfListedFiles, treeOfListedFiles } from './listed-files';
 import { storageTree } from './storage-tree';
 import { type Attributes, type Element, walk } from './tree';
@@ -16,7 +16,7 @@ import { createTreeBuilder } from './tree-builder';
 /**
  * Turns a Confluence page into the content that approvers decide on: its title, its body, and the version of each of
  * its attachments that the body embeds or lists. All markup counts, even if Baton doesn't recognize it, unless `ignored.ts` or
- * `ignored-2.ts` lists it. A page that is too large to parse gets a checksum as its body, so an edit is still noticed.
+ * `ignored-in-both-formats.ts` lists it. A page that is too large to parse gets a checksum as its body, so an edit is still noticed.
  */
 
 type FindFile = (name: string) => Attachment | undefined;

@@ -4,7 +4,7 @@ import type { Store } from '../../../base/ports';
 import { parseJson } from '../../../base/shared/http-answer';
 import { isAdf } from '../../../clients/atlassian/adf-text';
 import { accountsIn } from '../../people/core/erasure';
-import { toTree2 } from '../content/ignored-2';
+import { toTree2 } from '../content/ignored-in-both-formats';
 import { type Tree, walk } from '../content/tree';
 import { createTreeBuilder } from '../content/tree-builder';
 import { EXCERPT_CHARS, type Fingerprint, type SubjectContent } from '../core/model';
@@ -28,7 +28,7 @@ export const isRichTextPart = ({ sources }: SubjectContent, part: string): boole
 const needsCopy = (content: SubjectContent, part: string): boolean =>
   isRichTextPart(content, part) || (part !== 'labels' && (content.parts[part]?.length ?? 0) > EXCERPT_CHARS);
 
-/** A part as comparisons read it, without the markup that `ignored-2.ts` lists. */
+/** A part as comparisons read it, without the markup that `ignored-in-both-formats.ts` lists. */
 export const shownTreeOf = (content: SubjectContent, part: string): Tree =>
   toTree2(content.trees?.[part] ?? [content.parts[part] ?? ''], content);
 

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { keyPart } from '../../../base/ledger/document';
 import type { Ports } from '../../../base/ports';
+import { keyPart } from '../../../base/runtime/document';
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../../base/shared/durations';
 import { PermanentError } from '../../../base/shared/errors';

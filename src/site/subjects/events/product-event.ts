@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { defineTask } from '../../../base/ledger/task';
+import { defineTask } from '../../../base/runtime/task';
 import { SUBJECT_KINDS, type SubjectEvent } from '../core/model';
 import { parsePageAttachmentEvent, parsePageEvent } from './confluence-events';
 import { eventAccount, eventProperties } from './event-schemas';

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { createCache } from '../../../base/ledger/cache';
+import { createCache } from '../../../base/runtime/cache';
 import { DAY_MS } from '../../../base/shared/durations';
 import { lazily, lazilyForEach } from '../../../base/shared/lazily';
 import { nameKey } from '../../../base/shared/names';

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { createCache } from '../../../base/ledger/cache';
+import { createCache } from '../../../base/runtime/cache';
 import { DAY_MS, SKIP_CACHE } from '../../../base/shared/durations';
 import { unlessRefused } from '../../../base/shared/errors';
 import { lazily } from '../../../base/shared/lazily';

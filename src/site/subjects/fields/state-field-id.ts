@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { createCache } from '../../../base/ledger/cache';
 import type { Ports } from '../../../base/ports';
+import { createCache } from '../../../base/runtime/cache';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../base/shared/durations';
 import { STATE_FIELD_KEY } from '../../../base/shared/fields';
 import type { Jira } from '../../../clients/atlassian/jira/jira';

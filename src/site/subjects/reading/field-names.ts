@@ -1,4 +1,4 @@
-import { observeRefusal, type RefusedCallDeps } from '../../../base/ledger/observations';
+import { observeRefusal, type RefusedCallDeps } from '../../../base/runtime/observations';
 import { describeError } from '../../../base/shared/errors';
 import { fieldTypeOf, UNKNOWN_TYPE } from '../../../base/shared/fields';
 import type { Jira } from '../../../clients/atlassian/jira/jira';

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { definePinnedDocument } from '../../../base/ledger/define-document';
 import type { Ports, ProductApi, ProductRequest } from '../../../base/ports';
+import { definePinnedDocument } from '../../../base/runtime/define-document';
 import { toAccountId } from '../../../base/shared/brand';
 import { lazily } from '../../../base/shared/lazily';
 import { createJira, type Jira } from '../../../clients/atlassian/jira/jira';

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { mayAskInstead } from '../../../../src/approvals/core/cover/instead';
-import { peopleToSpare } from '../../../../src/approvals/core/cover/spared-people';
 import { standingObjectionIn } from '../../../../src/approvals/core/deadlines/objections';
 import { rejectersInSeries, withEarlierRejecters } from '../../../../src/approvals/core/deadlines/series-rejections';
 import { noteObjection } from '../../../../src/approvals/core/deadlines/silence';
+import { hasTooFewWithout } from '../../../../src/approvals/core/editors/editor-seats';
 import { excludedDeciders } from '../../../../src/approvals/core/steps/eligibility';
-import { hasTooFewWithout } from '../../../../src/approvals/core/turns/editor-seats';
+import { mayAskInstead } from '../../../../src/approvals/core/whom-to-ask/instead';
+import { peopleToSpare } from '../../../../src/approvals/core/whom-to-ask/spared-people';
 import { ADA, ANY, BEN, deadline, OLGA, RITA } from '../../../support/builders';
 import { ADMIN, asker, resubmission } from '../../../support/commands';
 import { START } from '../../../support/fake-ports';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CLAIM_MS } from '../../../../src/base/ledger/claim';
+import { CLAIM_MS } from '../../../../src/base/runtime/claim';
 import { type AccountId, toSlackTeamId, toSlackUserId } from '../../../../src/base/shared/brand';
 import type { Site } from '../../../../src/messaging/core/delivery';
 import { nextAction } from '../../../../src/messaging/core/next-action';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { NumberedEvent } from '../../../../src/approvals/notify/planning/plan';
-import { withTimeLimit } from '../../../../src/base/ledger/time-left';
+import { withTimeLimit } from '../../../../src/base/runtime/time-left';
 import { InvalidInputError, TransientError } from '../../../../src/base/shared/errors';
 import {
   ADA,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CLAIM_MS } from '../../../../src/base/ledger/claim';
+import { CLAIM_MS } from '../../../../src/base/runtime/claim';
 import { type AccountId, type Instant, toApprovalId, toSlackTeamId } from '../../../../src/base/shared/brand';
 import { TransientError } from '../../../../src/base/shared/errors';
 import { toDeliveryTasks } from '../../../../src/messaging/delivery/due';

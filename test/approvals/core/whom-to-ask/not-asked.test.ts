@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { notAskedIn } from '../../../../src/approvals/core/cover/not-asked';
 import type { Approval, Approver, Step } from '../../../../src/approvals/core/model';
+import { notAskedIn } from '../../../../src/approvals/core/whom-to-ask/not-asked';
 import { ADA, ALL, ANY, BEN, CLEO, cancelBy, RITA, userStep } from '../../../support/builders';
 import { staffing } from '../../../support/commands';
 import { START } from '../../../support/fake-ports';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { createSweep, type SweepSource } from '../../../src/base/ledger/sweep';
 import type { QueueName } from '../../../src/base/ports';
+import { createSweep, type SweepSource } from '../../../src/base/runtime/sweep';
 import { TransientError } from '../../../src/base/shared/errors';
 import { fakeClock, fakeLog, fakeQueue, START, taskQueue } from '../../support/fake-ports';
 import { createMemoryStore } from '../../support/memory-store';

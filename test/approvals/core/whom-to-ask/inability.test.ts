@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { canAnyoneActFor, type Inability, inabilityOf } from '../../../../src/approvals/core/cover/inability';
+import { canAnyoneActFor, type Inability, inabilityOf } from '../../../../src/approvals/core/whom-to-ask/inability';
 import { type PersonId, toExternalId } from '../../../../src/base/shared/brand';
 import { ADA, BEN, CLEO } from '../../../support/builders';
 import { approver } from '../../../support/running-approvals';

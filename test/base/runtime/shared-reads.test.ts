@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { shareReads } from '../../../src/base/ledger/shared-reads';
 import type { Store } from '../../../src/base/ports';
+import { shareReads } from '../../../src/base/runtime/shared-reads';
 import { KeyNotReadError, TransientError } from '../../../src/base/shared/errors';
 import { createMemoryStore } from '../../support/memory-store';
 

@@ -3,9 +3,9 @@ import { HOUR_MS, MINUTE_MS } from '../../../base/shared/durations';
 import { canRenewEdits } from '../../../base/shared/steps/edit-renewal';
 import type { Definition } from '../definition';
 import type { Approval, ClosedApproval, EditRenewalFault, PageEdits, StartObstacle } from '../model';
+import { RENEWAL_OBSTACLES } from '../turns/renewal-obstacles';
 import { awaitsRequest, isShelvedOrDormant, MAX_EDITORS } from './edit-state';
 import { hasTooFewWithout } from './editor-seats';
-import { RENEWAL_OBSTACLES } from './renewal-obstacles';
 
 /** When an edited page goes back to its approvers by itself, and in whose name. */
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { auditKey, createAudit, toEntry } from '../../../src/base/ledger/audit';
-import { createRelay } from '../../../src/base/ledger/relay';
+import { auditKey, createAudit, toEntry } from '../../../src/base/runtime/audit';
+import { createRelay } from '../../../src/base/runtime/relay';
 import { ConflictError, TransientError, UnreadableError } from '../../../src/base/shared/errors';
 import { ok } from '../../../src/base/shared/result';
 import { fakeLog, START } from '../../support/fake-ports';

@@ -7,7 +7,7 @@ import { type ActionOffer, UNUSED_SEQUENCE } from './offers';
 /** Offers for any command, found by trying it. This loads the whole engine, so clicks in Slack use only `offers.ts`. */
 
 /** Tries a command without any effect. Undefined if the rules accept it. */
-export function trialRefusal(approval: Approval, command: ApprovalCommand, at: Instant): ApprovalRefusal | undefined {
+export function tryCommand(approval: Approval, command: ApprovalCommand, at: Instant): ApprovalRefusal | undefined {
   const result = decide(approval, command, { at, sequence: UNUSED_SEQUENCE });
   return result.ok ? undefined : result.error;
 }
@@ -17,4 +17,4 @@ export const commandOffer = <Command extends ApprovalCommand>(
   command: Command,
   at: Instant,
 ): ActionOffer<Command['type']> | undefined =>
-  trialRefusal(approval, command, at) === undefined ? ({} as ActionOffer<Command['type']>) : undefined;
+  tryCommand(approval, command, at) === undefined ? ({} as ActionOffer<Command['type']>) : undefined;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { forgetKeptTask, queueKeptTask, queueOverdueTasks } from '../../../../src/base/ledger/background/kept-tasks';
+import { forgetKeptTask, queueKeptTask, queueOverdueTasks } from '../../../../src/base/runtime/background/kept-tasks';
 import { HOUR_MS } from '../../../../src/base/shared/durations';
 import { relinkedTask } from '../../../../src/site/people/tasks';
 import { fakeClock, fakeLog, fakeQueue } from '../../../support/fake-ports';

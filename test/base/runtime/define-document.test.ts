@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { auditKey, parseEntry } from '../../../src/base/ledger/audit';
-import { defineDocument, definePinnedDocument } from '../../../src/base/ledger/define-document';
 import type { Store } from '../../../src/base/ports';
+import { auditKey, parseEntry } from '../../../src/base/runtime/audit';
+import { defineDocument, definePinnedDocument } from '../../../src/base/runtime/define-document';
 import { UnreadableError } from '../../../src/base/shared/errors';
 import { err } from '../../../src/base/shared/result';
 import { ADA, BEN } from '../../support/builders';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { type Codec, createRecords, type Records, type StoredRecord } from '../../../src/base/ledger/record';
 import type { Store } from '../../../src/base/ports';
+import { type Codec, createRecords, type Records, type StoredRecord } from '../../../src/base/runtime/record';
 import { parseOrThrow } from '../../../src/base/shared/parse';
 import { err, ok } from '../../../src/base/shared/result';
 import { type FakeClock, fakeClock } from '../../support/fake-ports';

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { ApprovalCommand, Staffing } from '../../../../src/approvals/core/command';
 import type { NewApproval } from '../../../../src/approvals/core/commands/start';
-import { mayAskInstead, withInsteadFound } from '../../../../src/approvals/core/cover/instead';
 import type { Quorum, StepDefinition } from '../../../../src/approvals/core/definition';
+import { hasTooFewWithout } from '../../../../src/approvals/core/editors/editor-seats';
 import type { Approval, Step } from '../../../../src/approvals/core/model';
 import { isNeeded, peopleInApproval } from '../../../../src/approvals/core/steps/person-references';
 import { dependsOn, obstacleIn } from '../../../../src/approvals/core/steps/replaceable';
 import { askNow } from '../../../../src/approvals/core/steps/round';
 import { staffingOf } from '../../../../src/approvals/core/steps/staffing';
 import { currentApprovers, LOOKUP_DUE } from '../../../../src/approvals/core/steps/steps';
-import { hasTooFewWithout } from '../../../../src/approvals/core/turns/editor-seats';
+import { mayAskInstead, withInsteadFound } from '../../../../src/approvals/core/whom-to-ask/instead';
 import { type AccountId, toAccountId, toDefinitionId } from '../../../../src/base/shared/brand';
 import { NEVER } from '../../../../src/base/time/instant';
 import { ADA, ALL, ANY, BEN, CLEO, decision, RITA, userStep, vote } from '../../../support/builders';

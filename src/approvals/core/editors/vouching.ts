@@ -3,13 +3,13 @@ import type { Fingerprint } from '../../../site/subjects/core/model';
 import { currentContent, currentFingerprint } from '../approval';
 import { editsIn } from '../content/own-writes';
 import type { Approval, ExcludedPerson, Step } from '../model';
-import { answersAsEditor } from '../steps/editor-answers';
 import { areEnough, isVetoed } from '../steps/quorum';
 import { actingRequester, requestersOf, unapprovedEditorsOf } from '../steps/stand-in';
 import { currentApprovers } from '../steps/steps';
 import { isStuckForLackOfPeople, vacatedIn } from '../steps/vacancies';
 import { excludesOnlyRequester } from './asked-editors';
 import { awaitsRequest, awaitsRevision, contactOf } from './edit-state';
+import { answersAsEditor } from './editor-answers';
 import { hasTooFewWithout, isExcludedForEdit } from './editor-seats';
 import { asksAsRequester, type PassiveEditor, passiveEditorsOf } from './passive-editors';
 

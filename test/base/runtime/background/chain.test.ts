@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { runChainStep } from '../../../../src/base/ledger/background/chain';
 import type { TaskQueue } from '../../../../src/base/ports';
+import { runChainStep } from '../../../../src/base/runtime/background/chain';
 import { retentionTask } from '../../../../src/features/retention/tasks';
 import { brokenQueue, fakeClock, fakeLog, fakeQueue, START } from '../../../support/fake-ports';
 import { createMemoryStore } from '../../../support/memory-store';

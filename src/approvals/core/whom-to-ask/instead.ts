@@ -1,14 +1,14 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 import type { Staffing } from '../command';
+import { askedEditorsOf, withEditorsMarked } from '../editors/asked-editors';
+import { answersAsEditor } from '../editors/editor-answers';
 import type { Approval, Approver, ExcludedPerson, Step } from '../model';
-import { answersAsEditor } from '../steps/editor-answers';
 import { eligibleStaffing } from '../steps/eligibility';
 import { dropOrBarApprover, mergeApprovers } from '../steps/merge-approvers';
 import { areEnough, countSeats, isInsteadSeat, needsAllToAgree, seatsIn, seatsOnOpening } from '../steps/quorum';
 import { hasInsteadSeats } from '../steps/steps';
 import { countOwnVacancies, hasAnswered, hasInsteadActed, isInsteadStandingBy } from '../steps/vacancies';
 import { lacksRow } from '../table/rows';
-import { askedEditorsOf, withEditorsMarked } from '../turns/asked-editors';
 import { authorsToSpare } from './spared-people';
 
 /**

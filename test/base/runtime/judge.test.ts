@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { CLAIM_MS, isHeld, takeClaim } from '../../../src/base/ledger/claim';
-import { judge, type RetryDecision, stallEndsAt, taskDelaySeconds } from '../../../src/base/ledger/judge';
+import { CLAIM_MS, isHeld, takeClaim } from '../../../src/base/runtime/claim';
+import { judge, type RetryDecision, stallEndsAt, taskDelaySeconds } from '../../../src/base/runtime/judge';
 import { PausedError, PermanentError, TransientError, UnknownOutcomeError } from '../../../src/base/shared/errors';
 
 const NOW = 1_000_000;

@@ -1,10 +1,10 @@
 import type { PersonId } from '../../../base/shared/brand';
+import { isAskedAsEditor } from '../editors/asked-editors';
+import { shownReason } from '../editors/editor-seats';
 import type { Approval, Approver, ExcludedPerson, Step } from '../model';
 import { excludedDeciders } from '../steps/eligibility';
 import { currentApprovers, exclusionReason, isUndecided, listsPeople, toOpenStep } from '../steps/steps';
 import { lacksRow } from '../table/rows';
-import { isAskedAsEditor } from '../turns/asked-editors';
-import { shownReason } from '../turns/editor-seats';
 import { aboutToBeSpared, ranksToSpare } from './spared-people';
 
 /**

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import * as z from 'zod/mini';
-import { optionalLazy } from '../../../src/base/ledger/schema-parts';
+import { optionalLazy } from '../../../src/base/runtime/schema-parts';
 
 it('builds the schema only once a value is present', () => {
   const build = vi.fn(() => z.object({ days: z.number() }));

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { createCache } from '../../../src/base/ledger/cache';
+import { createCache } from '../../../src/base/runtime/cache';
 import { HOUR_MS, MINUTE_MS } from '../../../src/base/shared/durations';
 import { fakeClock } from '../../support/fake-ports';
 import { createMemoryStore } from '../../support/memory-store';

@@ -6,7 +6,7 @@ import type { Approval } from '../../../../src/approvals/core/model';
 import { readersOf } from '../../../../src/approvals/core/steps/steps';
 import { isAwaited } from '../../../../src/approvals/notify/planning/obsolete';
 import type { StoredApproval } from '../../../../src/approvals/store/store';
-import { auditKey } from '../../../../src/base/ledger/audit';
+import { auditKey } from '../../../../src/base/runtime/audit';
 import type { Instant } from '../../../../src/base/shared/brand';
 import { CLOSING_EMAIL, type Notification } from '../../../../src/messaging/core/model';
 import { workItem } from '../../../support/builders';

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { ApprovalCommand, Staffing } from '../../../../src/approvals/core/command';
 import type { NewApproval } from '../../../../src/approvals/core/commands/start';
-import { followSparedPeople } from '../../../../src/approvals/core/cover/follow-spared';
-import { aboutToBeSpared, peopleToSpare } from '../../../../src/approvals/core/cover/spared-people';
 import type { Quorum, StepDefinition } from '../../../../src/approvals/core/definition';
 import { directDefinition } from '../../../../src/approvals/core/direct';
 import { askLater } from '../../../../src/approvals/core/steps/round';
 import { currentApprovers, LOOKUP_DUE } from '../../../../src/approvals/core/steps/steps';
+import { followSparedPeople } from '../../../../src/approvals/core/whom-to-ask/follow-spared';
+import { aboutToBeSpared, peopleToSpare } from '../../../../src/approvals/core/whom-to-ask/spared-people';
 import { type AccountId, type PersonId, toFormerId } from '../../../../src/base/shared/brand';
 import { NEVER } from '../../../../src/base/time/instant';
 import {
