@@ -44,7 +44,7 @@ const decision = z.object({
   /** Set if a pause has extended the undo window. `extendedFor` is the end of that pause. */
   undo: optionalLazy(() => z.object({ until: instant, extendedFor: instant })),
 });
-/** `reported` and `wrote` are for an author whom the step only spares. See `cover/spared-people.ts`. */
+/** `reported` and `wrote` are for an author whom the step only spares. See `whom-to-ask/spared-people.ts`. */
 const exclusion = z.enum([...definedExclusion.options, 'inactive', 'reported', 'wrote']);
 /** Why and when an approver gave up their seat, and to whom. */
 const departure = optionalLazy(() =>
@@ -135,7 +135,7 @@ const lookedUp = {
   barred: z.optional(exclusion),
   /** Set while the approver has edited the page, and is asked only so that they can object. */
   isEditor: optionalTrue,
-  /** Set if only the step's `instead` names the approver. See `cover/instead.ts`. */
+  /** Set if only the step's `instead` names the approver. See `whom-to-ask/instead.ts`. */
   isInstead: optionalTrue,
   /**
    * The `toldAt` of the approver's latest reported absence that has ended, so that its notice can say who is back.

@@ -40,7 +40,7 @@ export const checkedPeople = {
   /** The reporter at the last read while pending, or null for none. Only if the definition is for the portal. */
   reporter: z.optional(z.nullable(account)),
   /**
-   * Who wrote the subject: see `cover/authors.ts`. Set at the start, if a step excludes the requester. It is one of the
+   * Who wrote the subject: see `whom-to-ask/authors.ts`. Set at the start, if a step excludes the requester. It is one of the
    * approval's terms: without it, steps spare neither authors nor the approvers of other steps.
    */
   authors: optionalLazy(() => z.array(account)),

@@ -1,6 +1,6 @@
 import type { Approver, Step } from '../model';
 
-/** How the answer of an approver who edited the page counts. `turns/asked-editors.ts` says who they are. */
+/** How the answer of an approver who edited the page counts. `asked-editors.ts` says who they are. */
 
 /** Whether consent from this seat counts as an abstention. A decision keeps the meaning that it had when it was made. */
 export const answersAsEditor = ({ decision, isEditor }: Approver): boolean =>

@@ -162,7 +162,7 @@ export const isUndecided = ({ left, decision, barred }: Approver): boolean =>
 
 /**
  * Why a person is not allowed to decide in a step. The approval itself knows its editors and requesters. Everyone else
- * is in the step's lists, which a lookup fills. An editor may still give their own answer: see `turns/asked-editors.ts`.
+ * is in the step's lists, which a lookup fills. An editor may still give their own answer: see `editors/asked-editors.ts`.
  */
 export function exclusionReason(
   approval: Pick<Approval, 'requester' | 'formerRequesters'> & WithEditors,
