@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -15,8 +15,16 @@ const ENTRIES = {
 };
 const BOLT_ENTRY = { bolt: './bench/bolt-app.ts' };
 
-/** Folders with the bundled Slack functions of Baton and the bundled Bolt app. */
-export type Bundles = { readonly folder: string; readonly files: Readonly<Record<'baton' | 'bolt', string>> };
+/** Forge allows an app 100 MB, and doesn't say whether that is before or after compression. */
+export const MAX_UPLOAD_MB = 85;
+
+export type Bundles = {
+  readonly folder: string;
+  /** The bundled Slack function of Baton, and the bundled Bolt app. */
+  readonly files: Readonly<Record<'baton' | 'bolt', string>>;
+  /** Baton's code and source maps, all of which `forge deploy` uploads. */
+  readonly uploadMb: number;
+};
 
 /** Bundles Baton and the Bolt app as `forge deploy` does, and removes the bundles after `use`. */
 export async function withBundles<T>(use: (bundles: Bundles) => Promise<T>, { withBolt = true } = {}): Promise<T> {
@@ -29,7 +37,10 @@ export async function withBundles<T>(use: (bundles: Bundles) => Promise<T>, { wi
       ([name, file]) => `${name}=${file}`,
     );
     execFileSync(process.execPath, [`${BUNDLER}/bundle.cjs`, folder, ...entries], { stdio: 'inherit' });
-    return await use({ folder, files: { baton: join(folder, 'from-slack.cjs'), bolt: join(folder, 'bolt.cjs') } });
+    const files = { baton: join(folder, 'from-slack.cjs'), bolt: join(folder, 'bolt.cjs') };
+    const uploaded = readdirSync(folder).filter((file) => !file.startsWith('bolt.'));
+    const uploadMb = uploaded.reduce((bytes, file) => bytes + statSync(join(folder, file)).size, 0) / 1e6;
+    return await use({ folder, files, uploadMb });
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -48,7 +59,7 @@ export async function bundleScript(entry: string, outfile: string): Promise<void
   });
 }
 
-export function printBundles({ folder }: Bundles): void {
+export function printBundles({ folder, uploadMb }: Bundles): void {
   const sizeOf = (file: string) => {
     const content = readFileSync(join(folder, file));
     return `${round(content.length / 1_024, 0)} KB (${round(gzipSync(content).length / 1_024, 0)} KB gzip)`;
@@ -63,6 +74,7 @@ export function printBundles({ folder }: Bundles): void {
       ['loaded for an idle sweep', sizeOf('sweep.cjs')],
       ['loaded for everything else', sizeOf('index.cjs')],
       [`${onDemand.length} files loaded on demand, together`, `${round(total / 1_024, 0)} KB`],
+      [`the upload with source maps, of at most ${MAX_UPLOAD_MB} MB`, `${round(uploadMb, 0)} MB`],
       ['a Bolt app with one action', sizeOf('bolt.cjs')],
     ],
   );

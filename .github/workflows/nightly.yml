@@ -20,8 +20,8 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - name: The rest of the tests
-            command: npm run build && npm run test:rest
+          - name: All tests
+            command: npm run test:all
           - name: 1,000 simulated days
             command: SEEDS=1000 npm run simulate
           - name: All actions, five deep
@@ -42,3 +42,20 @@ jobs:
           cache: npm
       - run: npm ci
       - run: ${{ matrix.command }}
+
+  # Some libraries choose their code by what Node offers, such as Temporal, so Node 26 doesn't run what Forge runs.
+  forge-node:
+    name: On Forge's Node
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci && npm run build
+      - run: npx vitest run --project fast
+      - run: npx vitest run --project package forge-bundle

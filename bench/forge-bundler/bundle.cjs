@@ -12,7 +12,6 @@ const entryPoints = entries.map((entry) => {
 });
 const config = getCommonWebpackConfig({ entryPoints, appDirectory: process.cwd(), watchMode: false });
 config.target = 'node18';
-config.devtool = false;
 Object.assign(config.output, { filename: '[name].cjs', path: folder });
 config.module.rules.push({ test: /\.m?js$/, resolve: { fullySpecified: false } });
 

@@ -1,8 +1,9 @@
 import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { withBundles } from '../../bench/bundles';
+import { MAX_UPLOAD_MB, withBundles } from '../../bench/bundles';
 import { readManifest } from '../../sandbox/forge/manifest';
 import { openStory, step } from '../support/story';
 
@@ -12,12 +13,16 @@ function exportsOf(bundle: string): readonly string[] {
   return execFileSync(process.execPath, ['--print', script, bundle], { encoding: 'utf8' }).trim().split(',');
 }
 
-it('builds every handler with the bundler that `forge deploy` uses, and runs an approval on the result', async () => {
+it('builds every handler as `forge deploy` does, within the upload’s limit, and runs an approval on it', async () => {
   const handlers = readManifest().functions.map(({ handler }) => handler);
   const files = [...new Set(handlers.map((handler) => handler.split('.')[0]))];
 
   await withBundles(
-    async ({ folder }) => {
+    async ({ folder, uploadMb }) => {
+      expect(files.filter((file) => !existsSync(join(folder, `${file}.cjs.map`)))).toEqual([]);
+      // If this comes near, join the `import()` calls that load the same code, and compare the cold starts.
+      expect(uploadMb).toBeLessThanOrEqual(MAX_UPLOAD_MB);
+
       const built = files.flatMap((file) => exportsOf(join(folder, `${file}.cjs`)).map((name) => `${file}.${name}`));
       expect(built.toSorted()).toEqual(handlers.toSorted());
 
