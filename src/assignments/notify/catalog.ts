@@ -2,6 +2,7 @@ import { type CatalogEntries, defineCatalog } from '../../messaging/templates/ca
 import { variable } from '../../messaging/templates/variables';
 import { ATTENTION_ENTRIES } from './attention-catalog';
 import { CHANGE_ENTRIES } from './change-catalog';
+import { LIST_ENTRIES } from './list-catalog';
 import { START_ENTRIES } from './start-catalog';
 
 const VARIABLES = {
@@ -48,7 +49,6 @@ const OFFER = {
   link: 'Accept or reassign in Jira',
 };
 const SUMMARY = { facts: ['Times are in working hours'], buttons: ['Open Team load'], link: 'Open Team load' };
-const LIST = { about: '12 work items' };
 
 const ENTRIES = {
   offer: {
@@ -349,77 +349,7 @@ const ENTRIES = {
     example: { about: 'DEMO-1' },
   },
   ...CHANGE_ENTRIES,
-  'list-offer': {
-    name: 'List of offers',
-    reader: 'Pool member',
-    variables: ['due', 'note'],
-    label: 'Work offered',
-    body: '{{note}}\nPlease accept or reassign{{#due}} by {{due}}{{/due}}.',
-    example: { ...LIST, buttons: ['Accept all', 'Choose…', 'Open in Jira'], link: OFFER.link },
-  },
-  'list-accepted': {
-    name: 'List of offers, after accepting',
-    reader: 'Assignee',
-    variables: [],
-    label: 'You accepted',
-    body: '',
-    only: 'slack',
-    example: { ...LIST, buttons: ASSIGNED_EXAMPLE.buttons },
-  },
-  'list-assigned': {
-    name: 'List of assignments',
-    reader: 'Assignee',
-    variables: [],
-    label: 'Assigned to you',
-    body: '',
-    example: { ...LIST, buttons: ASSIGNED_EXAMPLE.buttons },
-  },
-  'list-suggestion': {
-    name: 'List of suggestions',
-    reader: 'Lead',
-    variables: ['note'],
-    label: 'Assignee suggested',
-    body: '{{note}}\nPlease choose the assignees. Otherwise, Baton later offers these work items itself.',
-    example: {
-      ...LIST,
-      buttons: ['Assign…', 'Open in Jira'],
-      values: { note: 'Baton suggests Sam Reyes because it’s their turn.' },
-    },
-  },
-  'list-escalation': {
-    name: 'List of work without an assignee',
-    reader: 'Lead',
-    variables: ['note'],
-    label: 'Assignee needed',
-    body: '{{note}}\nPlease choose the assignees.',
-    example: { ...LIST, buttons: ['Assign…', 'Open in Jira'], values: { note: 'Nobody in Support accepted.' } },
-  },
-  'list-ended': {
-    name: 'List, ended',
-    reader: 'Pool member, lead',
-    variables: ['title'],
-    label: '{{title}}',
-    body: 'None of these work items is waiting for you now.',
-    only: 'slack',
-    example: LIST,
-  },
-  'list-closing': {
-    name: 'Closing email for a list',
-    reader: 'Pool member, lead',
-    variables: ['title'],
-    label: '{{title}}',
-    body: 'Baton stopped waiting for your decision on these work items.',
-    only: 'email',
-    example: { ...LIST, link: 'Open in Jira' },
-  },
-  'list-hidden': {
-    name: 'List without access',
-    reader: 'Pool member, lead',
-    variables: ['title'],
-    label: '{{title}}',
-    body: 'You can’t open these work items.',
-    example: { ...LIST, buttons: ['Check again'] },
-  },
+  ...LIST_ENTRIES,
   summary: {
     name: 'Team summary',
     reader: 'Lead',
