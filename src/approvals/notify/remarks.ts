@@ -237,8 +237,8 @@ function wordsAfterName(
 /** "Added after Ben Castle’s approval: quote-final.pdf", in this approval or in the one that it is compared with. */
 function lateFileRemarks(approval: Approval, reader: PersonId | undefined): readonly Remark[] {
   const files = lateFilesFor(approval, reader);
-  return [...new Set(files.map(({ after }) => after))].map((person) => {
-    const names = new Set(files.filter(({ after }) => after === person).map(({ name }) => shortFileName(name)));
+  return [...Map.groupBy(files, ({ after }) => after)].map(([person, lateFiles]) => {
+    const names = new Set(lateFiles.map(({ name }) => shortFileName(name)));
     const whose = person === reader ? 'your' : phrase`${{ person }}’s`;
     const by = person === reader ? undefined : person;
     if ([...names].some(isWithheld)) return { by, label: phrase`A file was added after ${whose} approval.` };

@@ -73,11 +73,8 @@ function aspectsOfMember({ people }: Pool, person: string): Aspects {
 }
 
 function hoursText({ timeZone, hours, holidays }: NonNullable<Pool['hours']>): string {
-  const spans = hours.map(({ day, from, to }) => ({ day: DAYS[day - 1], time: `${from}–${to}` }));
-  const lines = [...new Set(spans.map(({ time }) => time))].map((time) => {
-    const days = spans.filter((each) => each.time === time).map(({ day }) => day);
-    return `${days.join(', ')} ${time}`;
-  });
+  const byTime = Map.groupBy(hours, ({ from, to }) => `${from}–${to}`);
+  const lines = [...byTime].map(([time, spans]) => `${spans.map(({ day }) => DAYS[day - 1]).join(', ')} ${time}`);
   return `${lines.join('; ')} (${timeZone})${holidays.length > 0 ? `, except ${holidays.join(', ')}` : ''}`;
 }
 

@@ -56,8 +56,8 @@ async function addShownIds(run: RouterRun, jobs: readonly StoredJob[]): Promise<
   const read = jobs.flatMap(({ inputs }) =>
     inputs?.facts.item ? [{ space: inputs.before.next.item.space, facts: inputs.facts.item.facts }] : [],
   );
-  for (const space of new Set(read.map((item) => item.space))) {
-    const items = read.flatMap((item) => (item.space === space ? [item.facts] : []));
+  for (const [space, inSpace] of Map.groupBy(read, (item) => item.space)) {
+    const items = inSpace.map(({ facts }) => facts);
     await run.addShownIds(space, items);
   }
 }

@@ -88,12 +88,12 @@ async function hasHolderDroppedOut(run: RouterRun, { item, holder }: Assignment)
 
 /** Matches the work items that are still in their space, and still have the property that Baton wrote. */
 function knownStateJql(assignments: readonly Assignment[]): string {
-  const groups = new Map<string, readonly string[]>();
-  for (const state of assignments) {
-    const clause = [`project = ${state.item.space}`, ...propertyClauses(state)].join(' AND ');
-    groups.set(clause, [...(groups.get(clause) ?? []), state.item.id]);
-  }
-  return [...groups].map(([clause, ids]) => `(id in (${ids.join(',')}) AND ${clause})`).join(' OR ');
+  const groups = Map.groupBy(assignments, (state) =>
+    [`project = ${state.item.space}`, ...propertyClauses(state)].join(' AND '),
+  );
+  return [...groups]
+    .map(([clause, group]) => `(id in (${group.map(({ item }) => item.id).join(',')}) AND ${clause})`)
+    .join(' OR ');
 }
 
 /**

@@ -181,8 +181,8 @@ function lostAccess({ name: about, state }: Connection, reconnect: string): read
 function lostChannels(connection: Connection): readonly SlackWarning[] {
   const { name: about, lostChannels: lost = [] } = connection;
   if (!isUsable(connection)) return [];
-  return [...new Set(lost.map(lostChannelRemedy))].map((remedy) => {
-    const names = lost.filter((channel) => lostChannelRemedy(channel) === remedy).map(({ name }) => `#${name}`);
+  return [...Map.groupBy(lost, lostChannelRemedy)].map(([remedy, channels]) => {
+    const names = channels.map(({ name }) => `#${name}`);
     const text = `Baton can’t post in ${names.join(', ')}. People there get direct messages instead. “Tell others when approved” skips the channel.`;
     return { about, text, remedy };
   });

@@ -52,7 +52,7 @@ export const placeOf = (steps: readonly Step[], index: number): number =>
 /** For each of the definition's steps at the start, the indexes of the approval's steps that stand for it. */
 export function indexesByDefinedStep(steps: readonly Step[]): readonly (readonly number[])[] {
   const places = steps.map((_, index) => placeOf(steps, index));
-  return [...new Set(places)].map((place) => places.flatMap((each, index) => (each === place ? [index] : [])));
+  return [...Map.groupBy(places.keys(), (index) => places[index]).values()];
 }
 
 export const stepsByDefinedStep = (steps: readonly Step[]): readonly (readonly Step[])[] =>

@@ -15,8 +15,8 @@ export function formerDelegateNotes({ approval, row }: MessageSource, step: Step
     const why = whyCoverEnded(approval, { step, index: row.step, seat }, reader);
     return why === undefined ? [] : [{ id: seat.id, why }];
   });
-  return [...new Set(ended.map(({ why }) => why))].map((why) => {
-    const approvers = ended.filter((each) => each.why === why).map(({ id }) => id);
+  return [...Map.groupBy(ended, ({ why }) => why)].map(([why, seats]) => {
+    const approvers = seats.map(({ id }) => id);
     return phrase`You can no longer decide for ${namesFor(reader, approvers)}. ${why}`;
   });
 }

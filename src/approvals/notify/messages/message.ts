@@ -273,7 +273,7 @@ function decisionsOverLimit(
 
 /** One line for each kind of decision, such as "12 more approved: A, B, …". */
 const groupedLines = (all: readonly StepDecision[], reader: PersonId | undefined): readonly Phrase[] =>
-  [...new Set(all.map(({ decision }) => decision.kind))].map((kind) => {
-    const people = all.flatMap(({ decider, decision }) => (decision.kind === kind ? [decider] : []));
+  [...Map.groupBy(all, ({ decision }) => decision.kind)].map(([kind, decisions]) => {
+    const people = decisions.map(({ decider }) => decider);
     return phrase`${`${people.length} more ${DECIDED[kind]}`}: ${namesFor(reader, people, people.length)}`;
   });

@@ -14,11 +14,9 @@ export function objectionNotes(approval: Approval, reader?: PersonId): readonly 
   const latestByPerson = new Map([...ofEarlierRequests, ...objectionsIn(approval)].map((each) => [each.by, each]));
   const listed = currentDecisionsOf(approval, isObjection).map(({ by }) => by);
   const unlisted = [...latestByPerson.values()].filter(({ by }) => !listed.includes(by));
-  return [...new Set(unlisted.map(({ kind }) => kind))].map((kind) => {
+  return [...Map.groupBy(unlisted, ({ kind }) => kind)].map(([kind, objections]) => {
     // `namesFor` would make the panel load every message's template.
-    const names = unlisted
-      .filter((each) => each.kind === kind)
-      .map(({ by }): Phrase => [by === reader ? 'you' : { person: by }]);
+    const names = objections.map(({ by }): Phrase => [by === reader ? 'you' : { person: by }]);
     return phrase`Earlier, ${shortListParts(names, { serialComma: false }).flat()} ${objectedText(kind)} it.`;
   });
 }

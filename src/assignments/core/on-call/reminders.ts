@@ -49,12 +49,8 @@ export function remindOfTurns(
   const newTurns = turns.filter((turn) => !knownTurns.has(turn));
 
   let change: ScheduleChange = { next: schedule, events: [] };
-  for (const to of new Set(newTurns.map(({ person }) => person))) {
-    const { announced, toSend } = dueAmong(
-      newTurns.filter(({ person }) => person === to),
-      schedule,
-      outlookOf(to, hours, crew.absences.get(to) ?? [], at),
-    );
+  for (const [to, ownTurns] of Map.groupBy(newTurns, ({ person }) => person)) {
+    const { announced, toSend } = dueAmong(ownTurns, schedule, outlookOf(to, hours, crew.absences.get(to) ?? [], at));
     for (const turn of [...announced, ...toSend]) knownTurns.add(turn);
     if (toSend[0] === undefined) continue;
     const span = { from: toSend[0].from, until: Math.max(...toSend.map(({ until }) => until)) };

@@ -35,14 +35,15 @@ export function turnsIn(schedule: Schedule, zone: Zone, coverage: readonly Cover
  */
 function seriesIn(schedule: Schedule, zone: Zone, span: TimeSpan): ReadonlyMap<string, readonly Shift[]> {
   const { layers, holidays, imported, overrides } = schedule;
-  const series = new Map(layers.map((layer) => [`layer ${layer.id}`, shiftsOf(layer, holidays, zone, span)]));
-  const singleShifts = [...imported, ...overrides].filter((shift) => overlap(shift, span));
-  for (const shift of singleShifts.sort((a, b) => a.from - b.from)) {
-    // Clocks change at night, so the distance from noon is the same on every day.
-    const key = String(shift.from - zone.instantOf(zone.dayOf(shift.from), '12:00'));
-    series.set(key, [...(series.get(key) ?? []), shift]);
-  }
-  return series;
+  const singleShifts = [...imported, ...overrides]
+    .filter((shift) => overlap(shift, span))
+    .sort((a, b) => a.from - b.from);
+  // Clocks change at night, so the distance from noon is the same on every day.
+  const distanceFromNoon = ({ from }: Shift): string => String(from - zone.instantOf(zone.dayOf(from), '12:00'));
+  return new Map([
+    ...layers.map((layer) => [`layer ${layer.id}`, shiftsOf(layer, holidays, zone, span)] as const),
+    ...Map.groupBy(singleShifts, distanceFromNoon),
+  ]);
 }
 
 function shiftsOf(layer: Layer, holidays: readonly string[], zone: Zone, span: TimeSpan): readonly Shift[] {

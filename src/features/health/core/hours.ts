@@ -40,8 +40,7 @@ export function toHours(rows: readonly CountedRow[]): readonly Hour[] {
 
 /** Adds up the figures that belong to the same hour. */
 export const addUpHours = (parts: readonly Hour[]): Hour[] =>
-  [...new Set(parts.map(({ at }) => at))].map((at) => {
-    const sameHour = parts.filter((part) => part.at === at);
+  [...Map.groupBy(parts, ({ at }) => at)].map(([at, sameHour]) => {
     return { at, ...totalOf(sameHour), latencies: mergeHistograms(sameHour.map(({ latencies }) => latencies)) };
   });
 

@@ -137,11 +137,8 @@ export function awayFormFaults(issues: readonly InputIssue[], { firstDay }: Away
   }
   const textOf = ({ problem, overlaps }: InputIssue): string =>
     overlaps === undefined ? `This ${problem}.` : overlapText(overlaps, timeZone);
-  const byBlock = [...new Set(issues.map(blockOf))].map((block) => {
-    const texts = issues.filter((issue) => blockOf(issue) === block).map(textOf);
-    return [block, texts.join(' ')] as const;
-  });
-  return Object.fromEntries(byBlock);
+  const byBlock = [...Map.groupBy(issues, blockOf)];
+  return Object.fromEntries(byBlock.map(([block, inBlock]) => [block, inBlock.map(textOf).join(' ')]));
 }
 
 function overlapText(other: ZonedAbsence, personsZone: string): string {

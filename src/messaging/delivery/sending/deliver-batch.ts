@@ -195,9 +195,9 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     // A person can be in several workspaces, so there is one lookup for each workspace that a step prefers.
     const preferredTeamOf = (planned: PlannedNotification) =>
       preferredWorkspace(destinationOf(snapshot, planned, site));
-    const lookups = [...new Set(plan.map(preferredTeamOf))].map((team) => ({
+    const lookups = [...Map.groupBy(plan, preferredTeamOf)].map(([team, inTeam]) => ({
       team,
-      accounts: snapshot.accountsIn(plan.filter((planned) => preferredTeamOf(planned) === team)),
+      accounts: snapshot.accountsIn(inTeam),
     }));
     const readers = readersIn(plan);
     const values = await store.getMany(
@@ -301,8 +301,8 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     const now = clock.now();
     const delayOf = (dueAt: Instant) => Math.min(MAX_DELAY_SECONDS, Math.max(1, Math.ceil((dueAt - now) / 1_000)));
     const delayed = [...retries].map(([key, dueAt]) => ({ key, record, delay: delayOf(dueAt) }));
-    const tasks = [...new Set(delayed.map(({ delay }) => delay))].flatMap((delaySeconds) =>
-      toDeliveryTasks(delayed.filter(({ delay }) => delay === delaySeconds)).map((task) => ({
+    const tasks = [...Map.groupBy(delayed, ({ delay }) => delay)].flatMap(([delaySeconds, rows]) =>
+      toDeliveryTasks(rows).map((task) => ({
         task: { ...task, isBulk: isBulk ?? task.isBulk },
         delaySeconds,
       })),

@@ -45,8 +45,7 @@ export function isSatisfiable(formulas: readonly Formula[], budget: Budget): boo
 
 /** Checks each fact on its own. */
 function areLiteralsSatisfiable(literals: readonly Literal[]): boolean {
-  const byFact = new Map<string, Literal[]>(literals.map(({ fact }) => [fact, []]));
-  for (const literal of literals) byFact.get(literal.fact)?.push(literal);
+  const byFact = Map.groupBy(literals, ({ fact }) => fact);
   return [...byFact].every(
     ([fact, group]) => areNamesSatisfiable(fact, group) && areTextsSatisfiable(group) && areNumbersSatisfiable(group),
   );
