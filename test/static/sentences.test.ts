@@ -14,8 +14,8 @@ it.each([
   expect(firstFaultPath(faults, ['name', 'startWhen', 'steps', 'asks', 'when'])).toBe(earlier);
 });
 
-const FOR_PAGES = ['page-owner', 'space-permission', 'last-editor', 'title', 'body', 'ignoreMinorEdits', 'space'];
-const FOR_WORK_ITEMS = ['field', 'role', 'assignee', 'transition', 'summary', 'project'];
+const FOR_PAGES = ['last-editor', 'title', 'body', 'ignoreMinorEdits', 'space'];
+const FOR_WORK_ITEMS = ['assignee', 'transition', 'summary', 'project'];
 const ALL = [...FOR_PAGES, ...FOR_WORK_ITEMS];
 
 it.each<[ScopeForm, string[]]>([

@@ -1,4 +1,5 @@
 import { ACCOUNT_ID, type AccountId, toAccountId } from '../../base/shared/brand';
+import { kindOf, listedCountOf } from '../../base/shared/steps/source-kinds';
 import type { InvolvedPeople, Subject } from '../../site/subjects/core/model';
 import { type Definition, MAX_PEOPLE, type StepDefinition } from './definition';
 import type { Approval } from './model';
@@ -64,7 +65,7 @@ function problemOfStep(
 ): Problem | undefined {
   const step = steps[index];
   const entered = peopleEnteredFor(chosen, index);
-  if (step?.asks.type !== 'chosen') return entered.length === 0 ? undefined : NOT_CHOSEN;
+  if (step === undefined || !kindOf(step.asks).isChosen) return entered.length === 0 ? undefined : NOT_CHOSEN;
   // A step needs people unless its condition can never be true in this space, because it may join later.
   if (entered.length === 0) return needsPeople(step, context.subject) ? NO_ONE : undefined;
   if (countListed(steps) + chosen.flatMap(({ people }) => people).length > MAX_PEOPLE) return TOO_MANY;
@@ -104,13 +105,8 @@ const ADDRESS = {
 const UNKNOWN = { code: 'person-unknown', message: 'Baton can’t find one of these people. Choose them again.' };
 const UNNAMED = 'One of these people';
 
-function countListed(steps: readonly StepDefinition[]): number {
-  const listed = steps.flatMap(({ asks }): readonly string[] => {
-    if (asks.type === 'user') return asks.people;
-    return asks.type === 'external' ? asks.emails : [];
-  });
-  return listed.length;
-}
+const countListed = (steps: readonly StepDefinition[]): number =>
+  steps.reduce((sum, { asks }) => sum + (listedCountOf(asks) ?? 0), 0);
 
 function problemOfPerson(
   entered: string,

@@ -1,3 +1,4 @@
+import { kindOf } from '../../base/shared/steps/source-kinds';
 import type { Subject } from '../../site/subjects/core/model';
 import type { Space } from '../../site/subjects/core/spaces';
 import type { OwningSpace } from '../schema/definition-contract';
@@ -34,7 +35,7 @@ export const spaceText = ({ product, key }: Pick<OwningSpace, 'product' | 'key'>
 
 /** Outsiders count too, because they also see content without having access to it. */
 export const hasExternalApprovers = ({ steps }: Pick<DefinitionDraft, 'steps'>): boolean =>
-  steps.some(({ asks, outsiders }) => asks.type === 'external' || outsiders !== undefined);
+  steps.some(({ asks, outsiders }) => kindOf(asks).isExternal || outsiders !== undefined);
 
 /** The limit for a definition's name. The suffix is cut so that it leaves room for the name itself. */
 const MAX_NAME_CHARS = 100;

@@ -9,6 +9,7 @@ import {
 import { isSameName } from '../../base/shared/names';
 import { err, ok, type Result } from '../../base/shared/result';
 import { MAX_STEPS } from '../../base/shared/steps/limits';
+import { kindOf } from '../../base/shared/steps/source-kinds';
 import { checkCondition } from '../../site/subjects/conditions/check-condition';
 import { type DefinitionDraft, MAX_PEOPLE, type StepDefinition } from '../core/definition';
 import { DIRECT_NAME } from '../core/direct';
@@ -35,7 +36,7 @@ export function checkDefinition(draft: DefinitionDraft, zones: Zones): Result<tr
     ...checkWithinScope(draft),
     ...checkEach('steps', draft.steps, (field, { asks }) =>
       faultIf(
-        asks.type === 'chosen' && draft.startWhen !== undefined,
+        kindOf(asks).isChosen && draft.startWhen !== undefined,
         `${field}.asks`,
         'must not be chosen by the requester, since the approval starts automatically',
       ),
@@ -75,7 +76,7 @@ export const checkReservedName = (name: string, formerName = ''): DefinitionFaul
 
 function checkSteps(steps: readonly StepDefinition[]): DefinitionFaults {
   const people = steps.reduce((sum, step) => sum + namedCountOf(step), 0);
-  const hasChosenStep = steps.some(({ asks }) => asks.type === 'chosen');
+  const hasChosenStep = steps.some(({ asks }) => kindOf(asks).isChosen);
   return [
     ...faultIf(steps.length === 0, 'steps', 'must have at least one step'),
     ...faultIf(steps.length > MAX_STEPS, 'steps', `must have at most ${MAX_STEPS} steps`),
@@ -83,7 +84,7 @@ function checkSteps(steps: readonly StepDefinition[]): DefinitionFaults {
     ...faultIf(steps[0]?.together === true, 'steps[0].together', 'must not be set: no step is before it'),
     ...checkEach('steps', steps, (field, { asks }) =>
       faultIf(
-        asks.type === 'table' && hasChosenStep,
+        kindOf(asks).found === 'rows' && hasChosenStep,
         `${field}.asks`,
         'must not be a table, since the requester chooses the approvers of another step',
       ),

@@ -3,6 +3,7 @@ import { type AccountId, toApprovalId } from '../../base/shared/brand';
 import { unlessRefused } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
 import { inParallelUpTo, inSequence, MANY_AT_ONCE } from '../../base/shared/parallel';
+import { kindOf } from '../../base/shared/steps/source-kinds';
 import type { FoundPage } from '../../clients/atlassian/confluence/search';
 import { fingerprintOf } from '../../site/subjects/content/fingerprint';
 import type { SubjectState } from '../../site/subjects/core/model';
@@ -32,7 +33,7 @@ export async function forecastStarts(
   pages: readonly FoundPage[],
 ): Promise<readonly ExistingForecast[]> {
   // Loading the owners together saves a request for each of them.
-  if (definition.steps.some(({ asks }) => asks.type === 'page-owner'))
+  if (definition.steps.some(({ asks }) => kindOf(asks).followsOwner))
     await unlessRefused(profiles.fetchByIds(pages.flatMap(({ owner }) => owner ?? [])));
 
   const forecastStep = lazilyFor(async (approval: Approval, step: Step, state: SubjectState): Promise<Forecast> => {
@@ -75,7 +76,7 @@ export async function forecastStarts(
 
 /** Pages share a step's lookup unless they differ in something that the step reads: its owner, editor, or authors. */
 function lookupKeyOf({ steps, authors }: Approval, step: Step, { owner, involved }: SubjectState): string {
-  const readsOwner = step.asks.type === 'page-owner';
+  const readsOwner = kindOf(step.asks).followsOwner;
   const readsLastEditor = step.exclude.includes('last-editor') && mayAsk(step, involved['last-editor']);
   return JSON.stringify([
     steps.indexOf(step),
@@ -118,7 +119,7 @@ const NO_STEP = 'None of the definition’s steps applies. Add a label that a st
 function problemText(step: Step, staffing: Staffing): string | undefined {
   const problem = problemOf(step, staffing);
   if (problem === undefined) return undefined;
-  const asksOwner = step.asks.type === 'page-owner';
+  const asksOwner = kindOf(step.asks).followsOwner;
   if (problem === 'nobody-to-ask' && asksOwner) return 'The page has no owner. Give it one in Confluence.';
   const hasTooFewApprovers = problem === 'nobody-active' || problem === 'quorum-out-of-reach';
   const reasons = hasTooFewApprovers ? new Set(staffing.excluded.map(({ because }) => because)) : [];
@@ -127,7 +128,7 @@ function problemText(step: Step, staffing: Staffing): string | undefined {
 }
 
 function exclusionText(because: ExcludedPerson['because'], { name, asks }: Step): string | undefined {
-  const asksOwner = asks.type === 'page-owner';
+  const asksOwner = kindOf(asks).followsOwner;
   const orAllow = (who: string): string => `or clear “${who}” under “Who can’t approve” in the definition.`;
   if (because === 'requester')
     return `${asksOwner ? 'You’re the owner' : `“${name}” needs you`}, and the requester can’t approve. Ask another admin of the space to start, ${orAllow('Requester')}`;

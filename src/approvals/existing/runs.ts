@@ -4,6 +4,7 @@ import type { AccountId, DefinitionId } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';
 import { err, ok, type Result } from '../../base/shared/result';
+import { kindOf } from '../../base/shared/steps/source-kinds';
 import type { Definition } from '../core/definition';
 import type { OwningSpace } from '../core/owning-space';
 import { inScope } from '../core/scope';
@@ -39,7 +40,7 @@ export async function loadUsableDefinition(
   if (definition === undefined) return err('definition-archived');
   if (!inScope(definition.scope, { kind: 'page', container: space.key, containerId: space.id }))
     return err('out-of-scope');
-  if (definition.steps.some(({ asks }) => asks.type === 'chosen')) return err('needs-requester');
+  if (definition.steps.some(({ asks }) => kindOf(asks).isChosen)) return err('needs-requester');
   return ok(definition);
 }
 

@@ -3,6 +3,7 @@ import { SKIP_CACHE } from '../../base/shared/durations';
 import { unlessRefused } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
 import { inSequence } from '../../base/shared/parallel';
+import { kindOf } from '../../base/shared/steps/source-kinds';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { Approval, Step } from '../core/model';
 import { isReplacedIn } from '../core/steps/succession';
@@ -24,8 +25,8 @@ export function createLaterSteps({ approverLookup, lists, subjects }: Deps) {
 
   /** Undefined if it is unknown whether the step names the person. */
   async function isNamedInStep(approval: Approval, step: Step, person: AccountId): Promise<boolean | undefined> {
-    const needsSubject = step.asks.type === 'field' || step.asks.type === 'page-owner';
-    const state = needsSubject ? await fetchState(approval) : emptyStateOf(approval);
+    // Members depend only on the space, which the approval knows.
+    const state = kindOf(step.asks).found === 'named' ? await fetchState(approval) : emptyStateOf(approval);
     const principals =
       state && (await unlessRefused(approverLookup.fetchPrincipals(approval, step, state, SKIP_CACHE)));
     if (principals === undefined || principals.isCut) return undefined;

@@ -1,4 +1,5 @@
 import type { AccountId } from '../../base/shared/brand';
+import { kindOf, listedCountOf } from '../../base/shared/steps/source-kinds';
 import type { DefinitionPlaceView, DefinitionRoleView } from '../../features/person/contract';
 import type { Mention, PersonReferences } from '../../features/person/engine';
 import type { Definition } from '../core/definition';
@@ -73,8 +74,9 @@ function toView(definition: Definition, person: AccountId): DefinitionPlaceView 
     if (step === undefined) return [];
     const stepDetails = { stepName: step.name, isNeeded: isNeededByDefinition(step, heldRole.role, person) };
     if (heldRole.role !== 'approver') return [{ ...stepDetails, role: heldRole.role }];
-    if (step.asks.type === 'table') return [{ ...stepDetails, role: 'row', rows: sourcesListing(step, person).length }];
-    return [{ ...stepDetails, role: 'approver', approvers: step.asks.type === 'user' ? step.asks.people.length : 0 }];
+    if (kindOf(step.asks).found === 'rows')
+      return [{ ...stepDetails, role: 'row', rows: sourcesListing(step, person).length }];
+    return [{ ...stepDetails, role: 'approver', approvers: listedCountOf(step.asks) ?? 0 }];
   });
   return { id: definition.id, name: definition.name, space: definition.space?.name, roles };
 }

@@ -1,6 +1,7 @@
 import type { Clock } from '../../base/ports';
 import { type AccountId, accountsAmong, toApprovalId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
+import { kindOf } from '../../base/shared/steps/source-kinds';
 import { newsNoteOf } from '../../base/shared/steps/told-channel';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import { CACHED_ONLY } from '../../site/subjects/access/people-lists';
@@ -104,7 +105,7 @@ export function createDryRun({
     const delivery = step.delivery ?? approval.terms.delivery;
     const outline = { step, group, condition, row, delivery, moderatorExclusion };
     // A step whose people have yet to be chosen isn't stuck.
-    const isUnchosen = step.asks.type === 'chosen' && step.approvers.length === 0;
+    const isUnchosen = kindOf(step.asks).isChosen && step.approvers.length === 0;
     if (lookup === undefined || isUnchosen) return { ...outline, people: [], excluded: [], clock: lookup?.clock };
 
     const eligible = neededStaffing(approval, index, lookup.staffing);

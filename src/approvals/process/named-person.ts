@@ -9,6 +9,7 @@ import {
 } from '../../base/shared/brand';
 import { unlessRefused } from '../../base/shared/errors';
 import { checkEmail } from '../../base/shared/shapes';
+import { followsRequester } from '../../base/shared/steps/source-kinds';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { Managers } from '../../messaging/workspaces/managers';
 import type { ResolvePerson } from '../../site/people/account-search';
@@ -75,7 +76,7 @@ export function createNamedPeople(deps: Deps) {
     isDaily = false,
   ): Promise<NamedPersonResult> {
     const { asks, exclude } = step;
-    const { named, problem } = await (asks.type === 'manager'
+    const { named, problem } = await (followsRequester(asks)
       ? findInProfile(approval, step, { label: asks.field, requester: requestedFor(approval, state) }, isDaily)
       : findInField(addressIn(step, state), approval, step));
     await savePreviousAddressOwner(step, named);

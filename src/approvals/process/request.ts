@@ -5,6 +5,7 @@ import { PermanentError } from '../../base/shared/errors';
 import { normalizeText } from '../../base/shared/names';
 import { err, ok, type Result } from '../../base/shared/result';
 import { proposedDueDate } from '../../base/shared/steps/proposed-due-date';
+import { kindOf } from '../../base/shared/steps/source-kinds';
 import { isDate } from '../../base/time/check-calendar';
 import { loadWallClock } from '../../base/time/wall-clock';
 import type { Profiles } from '../../site/people/profiles';
@@ -105,9 +106,8 @@ export async function checkRequest(
   const definition = found.value;
   if (!inScope(definition.scope, state.subject)) return err(definitionRefusal('out-of-scope', state.subject));
 
-  const chosen = accountsChosen(input.chosen ?? []).filter(
-    ({ step }) => definition.steps[step]?.asks.type === 'chosen',
-  );
+  const isChosenByStep = definition.steps.map(({ asks }) => kindOf(asks).isChosen);
+  const chosen = accountsChosen(input.chosen ?? []).filter(({ step }) => isChosenByStep[step]);
   const accounts = await loadAccounts(deps, [...new Set(chosen.flatMap(({ people }) => people))]);
   const involved = await fetchInvolved(deps, state, definition, chosen);
   const comment = noteIn(input);

@@ -5,6 +5,7 @@ import { PermanentError, unlessRefused } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
 import { inSequence } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
+import { kindOf } from '../../base/shared/steps/source-kinds';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import { expandGroups } from '../../site/subjects/access/group-members';
 import { CACHED_ONLY, type PeopleLists } from '../../site/subjects/access/people-lists';
@@ -14,7 +15,7 @@ import type { Approval, Step } from '../core/model';
 import { chosenFor } from '../core/steps/chosen';
 import { countsEveryone } from '../core/steps/quorum';
 import { namesOnePerson } from '../core/steps/reporter';
-import { hasInsteadSeats, MEMBER_LIST_TYPES } from '../core/steps/steps';
+import { hasInsteadSeats } from '../core/steps/steps';
 import { isStuckForLackOfPeople } from '../core/steps/vacancies';
 import { hasFixedSeats, isKnownToStep } from './approver-lists';
 import type { NamedPeople } from './named-person';
@@ -149,11 +150,11 @@ export function createStepMembers({ jira, lists, namedPeople }: StepMemberDeps) 
       ...approval.steps.filter(mayAskInstead).flatMap((step) => askingInstead(step) ?? []),
     ];
     const steps = sources.filter(
-      (step) => step.status === 'open' && MEMBER_LIST_TYPES.includes(step.asks.type) && !isKnownToStep(step, person),
+      (step) => step.status === 'open' && kindOf(step.asks).found === 'members' && !isKnownToStep(step, person),
     );
     const named = await inSequence(steps, (step) =>
       fetchNamedPeople(approval, step, emptyStateOf(approval), {
-        maxAgeMs: step.asks.type === 'space-permission' ? CACHED_ONLY : HOUR_MS,
+        maxAgeMs: kindOf(step.asks).isCostly ? CACHED_ONLY : HOUR_MS,
       }),
     );
     return named.some((each) => each.ok && each.value?.includes(person));
@@ -170,7 +171,7 @@ export function createStepMembers({ jira, lists, namedPeople }: StepMemberDeps) 
     const source = (isInstead && askingInstead(step)) || step;
     const { asks } = source;
     const hasGroups = asks.type === 'field' && state.peopleFields[asks.field.id]?.groups.length;
-    if (!hasGroups && !MEMBER_LIST_TYPES.includes(asks.type)) return false;
+    if (!hasGroups && kindOf(asks).found !== 'members') return false;
     const named = await fetchNamedPeople(approval, source, state, { maxAgeMs: MEMBERSHIP_MS, only: [person] });
     return named.ok && named.value?.includes(person) === false;
   }

@@ -1,5 +1,6 @@
 import type { Fault } from '../../base/shared/answer';
 import { newChannelWarnings } from '../../base/shared/steps/new-channels';
+import { kindOf } from '../../base/shared/steps/source-kinds';
 import { toldChannelWarnings } from '../../base/shared/steps/told-channel';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
@@ -99,7 +100,7 @@ export function createDraftFieldCheck(deps: DraftFieldDeps) {
   async function inspectValues(draft: UnsavedDraft, target: Target, isImport: boolean): Promise<DraftCheck> {
     if (target.space?.product === 'confluence') return { faults: [] };
     // Rows are compared by their IDs, and only a table needs those of spaces and work types before it is saved.
-    const hasTable = draft.steps.some(({ asks }) => asks.type === 'table');
+    const hasTable = draft.steps.some(({ asks }) => kindOf(asks).found === 'rows');
     const reviewed = await (hasTable ? resolveAndReview(draft, target) : reviewValues(draft, target));
     const faultyFields = isImport ? [] : reviewed.faultyFields;
     const found = await vocabulary.checkValues(valueComparisonsOf(reviewed.draft), valueScopeOf(draft));

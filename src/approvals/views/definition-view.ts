@@ -1,9 +1,10 @@
+import { approverCountOf, kindOf } from '../../base/shared/steps/source-kinds';
 import type { Definition, StepDefinition } from '../core/definition';
 import type { GALLERY } from '../definition/gallery';
 import type { DefinitionSummary } from './contract';
 import { definedAsksText } from './defined-asks';
 import type { DefinitionForm, DefinitionRow, DefinitionView, GalleryItem } from './editor-contract';
-import { approverCountIn, quorumText, scopeText } from './words';
+import { quorumText, scopeText } from './words';
 
 type StoredDefinition = { readonly definition: Definition; readonly state: 'active' | 'archived' };
 
@@ -23,7 +24,7 @@ export function toDefinitionSummary({ definition, state }: StoredDefinition): De
       asks: definedAsksText(step.asks),
       quorum: stepQuorumText(step),
       together: step.together,
-      isChosen: step.asks.type === 'chosen' || undefined,
+      isChosen: kindOf(step.asks).isChosen || undefined,
     })),
   };
 }
@@ -41,7 +42,7 @@ export const toDefinitionRow = (stored: StoredDefinition): DefinitionRow => ({
 });
 
 const stepQuorumText = ({ quorum, vote, asks }: StepDefinition) =>
-  quorumText(quorum, { vote: vote !== undefined, ...(asks.type !== 'table' && approverCountIn(asks)) });
+  quorumText(quorum, { vote: vote !== undefined, people: approverCountOf(asks) });
 
 export const toDefinitionView = ({ definition, state }: StoredDefinition): DefinitionView => ({
   id: definition.id,

@@ -2,6 +2,7 @@ import type { Clock } from '../../base/ports';
 import { isTimeUp } from '../../base/runtime/time-left';
 import type { PersonId } from '../../base/shared/brand';
 import { inParallel, inSequence } from '../../base/shared/parallel';
+import { kindOf } from '../../base/shared/steps/source-kinds';
 import type { Delivery } from '../../messaging/core/delivery';
 import type { Subject } from '../../site/subjects/core/model';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
@@ -35,7 +36,7 @@ const PROBLEMS: Record<Exclude<DryRunProblem, NamingProblem>, string> = {
 };
 
 export const dryRunProblemText = (problem: DryRunProblem, step: DryRunStep['step']): string =>
-  isNamingProblem(problem) || (problem === 'nobody-to-ask' && (step.asks.type === 'field' || lacksRow(step)))
+  isNamingProblem(problem) || (problem === 'nobody-to-ask' && (kindOf(step.asks).followsField || lacksRow(step)))
     ? stuckText('This step', problem, [], step.asks)
     : PROBLEMS[problem];
 
@@ -82,7 +83,7 @@ async function buildStepViews(
   const deliveries = new Map(steps.map(({ delivery }) => [deliveryKey(delivery), delivery]));
   const previews = await inParallel([...deliveries], async ([settingsKey, delivery]) => {
     const sameDelivery = steps.filter((step) => deliveryKey(step.delivery) === settingsKey);
-    const externalApprovers = peopleOf(sameDelivery.filter(({ step }) => step.asks.type === 'external'));
+    const externalApprovers = peopleOf(sameDelivery.filter(({ step }) => kindOf(step.asks).isExternal));
     return [settingsKey, await previewDelivery(peopleOf(sameDelivery), delivery, externalApprovers, subject)] as const;
   });
   const previewsByDelivery = new Map(previews);
@@ -118,7 +119,7 @@ function toDryStepView(
     row,
     terms: { quorum: step.quorum, deadline: step.deadline },
     asks: asksText(step.asks),
-    where: step.asks.type === 'external' ? whereExternal : where,
+    where: kindOf(step.asks).isExternal ? whereExternal : where,
     quorum: quorumText(step.quorum, { vote: step.vote !== undefined, ...approverCount }),
     people: people.map(({ id, delegates, absence, isInstead }) => ({
       id,

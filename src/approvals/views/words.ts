@@ -94,13 +94,6 @@ function ruleText(rule: QuorumRule, people: number | undefined): string {
   }
 }
 
-/** The number of approvers in a step, if the definition lists them individually. */
-export function approverCountIn(asks: ApproverSource): { people?: number } {
-  if (asks.type === 'user') return { people: asks.people.length };
-  if (asks.type === 'page-owner' || asks.type === 'manager') return { people: 1 };
-  return asks.type === 'external' ? { people: asks.emails.length } : {};
-}
-
 export function scopeText(scope: Scope): string {
   if (scope.type === 'global') return 'all spaces';
   const parts = [keyListText('Jira space', scope.projects), keyListText('Confluence space', scope.spaces)];

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import type { DeepReadonly } from '../../base/shared/parse';
+import { SOURCE_TYPES } from '../../base/shared/steps/source-kinds';
 import { withDescription } from '../../features/web-api/shapes';
 import type { Definition, Scope, Terms } from '../core/definition';
 import { spaceRef } from '../core/verdict/listing';
@@ -29,18 +30,7 @@ export const definitionAnswer = z.object({
     z.object({
       name: z.string(),
       asks: withDescription(
-        z.enum([
-          'user',
-          'group',
-          'field',
-          'role',
-          'space-permission',
-          'chosen',
-          'page-owner',
-          'external',
-          'manager',
-          'table',
-        ]),
+        z.enum(SOURCE_TYPES),
         'Where its approvers come from. For `chosen`, a start must name them. For `table`, they depend on the value of a field.',
       ),
       together: withDescription(z.boolean(), 'It runs at the same time as the step before it.'),

@@ -1,6 +1,7 @@
 import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { isSameJson } from '../../../base/shared/same-json';
+import { kindOf } from '../../../base/shared/steps/source-kinds';
 import type { ApprovalCommand, ApprovalRefusal, Staffing } from '../command';
 import { dueNoEarlier, hasDelegationEnded, nextApproverLookupAt } from '../deadlines/clock';
 import { exhaustedEvents, isEscalationBlocked, passDueLevels } from '../deadlines/escalate';
@@ -164,7 +165,7 @@ function withStaffing(
   );
   // The people of `instead` take over every seat that was given up, so that they never lower what is needed.
   const hasInstead = hasInsteadSeats(staffed);
-  if (step.asks.type !== 'field' && !hasSeatedEditor && !hasInstead) return staffed;
+  if (!kindOf(step.asks).followsField && !hasSeatedEditor && !hasInstead) return staffed;
   // Anyone who can edit the subject can edit the field, so the number of seats (`places`) may grow but never shrink.
   const fewestSeats = (hasInstead ? countSeats(step) : keptSeats) + countJoinedEditors(step, staffed);
   return { ...staffed, places: countSeats({ ...staffed, places: fewestSeats }) };
@@ -176,7 +177,7 @@ function withStaffing(
  * `added` one didn't come from the role or permission.
  */
 function withSpace(step: OpenStep, approvers: readonly Approver[], space: string | undefined): readonly Approver[] {
-  if (step.asks.type !== 'role' && step.asks.type !== 'space-permission') return approvers;
+  if (!kindOf(step.asks).followsSpace) return approvers;
   const validEverywhere = new Set(
     currentApprovers(step).flatMap((seat) => (seat.space === undefined ? [seat.id] : [])),
   );

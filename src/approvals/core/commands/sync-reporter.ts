@@ -1,5 +1,6 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
+import { followsRequester } from '../../../base/shared/steps/source-kinds';
 import { withoutCodes, withoutErased } from '../../../site/people/core/erasure';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { isShownToCustomer } from '../customer';
@@ -41,7 +42,7 @@ export function syncReporter(
 }
 
 const lacksManager = (step: Step): boolean =>
-  step.asks.type === 'manager' && step.status === 'open' && currentApprovers(step).length === 0;
+  followsRequester(step.asks) && step.status === 'open' && currentApprovers(step).length === 0;
 
 /** The person whose manager the step has asked. Without a noted reporter, that was the requester. */
 const reporterAskedFor = ({ reporter, requester }: Approval, { named }: Step): AccountId | null =>
@@ -72,7 +73,7 @@ function withReporter(approval: Approval, command: SyncReporterCommand): Approva
   if (!isShownToCustomer(approval) || (noted !== undefined && isCurrentReporter(noted, command))) return approval;
 
   const steps = approval.steps.map((step): Step => {
-    if (step.asks.type !== 'manager') return step;
+    if (!followsRequester(step.asks)) return step;
     const former = reporterAskedFor(approval, step);
     return { ...step, approvers: step.approvers.map((seat) => markFormerReporter(seat, former, command)) };
   });

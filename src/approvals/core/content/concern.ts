@@ -1,3 +1,4 @@
+import { kindOf } from '../../../base/shared/steps/source-kinds';
 import type { Condition } from '../../../site/subjects/core/condition';
 import {
   type KnownFacts,
@@ -81,7 +82,7 @@ const lookupFields = ({ asks, exclude, named }: Step): readonly string[] => [
   // A step with `named` may have looked up a manager, which for a portal request is the reporter's.
   ...(exclude.includes('reporter') || named !== undefined ? ['reporter'] : []),
   // An `Edit` has no field for a page's owner or editor: every update of a page is reported as one of its body.
-  ...(asks.type === 'page-owner' || exclude.includes('last-editor') ? [PAGE_BODY] : []),
+  ...(kindOf(asks).followsOwner || exclude.includes('last-editor') ? [PAGE_BODY] : []),
 ];
 
 /** `anyStep` holds if one of the steps applies. If it isn't known, `stepFields` are the fields that it would test. */

@@ -1,5 +1,6 @@
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
+import { kindOf } from '../../../base/shared/steps/source-kinds';
 import { awaitsUnarchiving, isDeleted, isSubjectGone, lastComparedVersion } from '../approval';
 import { nextArchiveCheckAt } from '../commands/renewal';
 import { checksSeen } from '../content/seen';
@@ -23,11 +24,7 @@ export const isExpired = (step: Step, at: Instant): boolean => at >= (expiryOf(s
 
 /** Whether the lookup needs the subject, which may also have moved to another project or space. */
 export const needsSubject = ({ asks, exclude }: Step): boolean =>
-  asks.type === 'field' ||
-  asks.type === 'manager' ||
-  asks.type === 'role' ||
-  asks.type === 'space-permission' ||
-  asks.type === 'page-owner' ||
+  kindOf(asks).needsSubject ||
   exclude.some((role) => role === 'assignee' || role === 'reporter' || role === 'last-editor');
 
 /** Whether an edit matters: the approval watches content or shows fields (`checksSeen`), or a step tests a field. */

@@ -1,4 +1,5 @@
 import type { PersonId } from '../../../base/shared/brand';
+import { kindOf } from '../../../base/shared/steps/source-kinds';
 import type { PlainStepDefinition, StepDefinition } from '../definition';
 import type { Approval, ExcludedPerson, Step } from '../model';
 import { areEnough } from '../steps/quorum';
@@ -80,10 +81,10 @@ function stepsOfNewRequest(
 /** Whom a new request would ask. For a group or the like, that is whom the last lookup found. */
 function expectedApprovers(approval: Approval, { asks }: Pick<Step, 'asks'>, index: number): readonly PersonId[] {
   if (asks.type === 'user') return asks.people;
-  if (asks.type === 'page-owner' && approval.pageOwner) return [approval.pageOwner.id];
+  if (kindOf(asks).followsOwner && approval.pageOwner) return [approval.pageOwner.id];
   const step = approval.steps[index];
   if (step?.asks.type !== asks.type) return [];
-  if (asks.type === 'chosen') return listedIn(approval, step, index);
+  if (kindOf(asks).isChosen) return listedIn(approval, step, index);
   const found = step.approvers.filter(({ added, left }) => !added && (!left || left.reason === 'reassigned'));
   return [...new Set([...found, ...step.excluded].map(({ id }) => id))];
 }

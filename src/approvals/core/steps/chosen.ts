@@ -1,4 +1,5 @@
 import type { AccountId, Instant, PersonId } from '../../../base/shared/brand';
+import { kindOf } from '../../../base/shared/steps/source-kinds';
 import type { Subject } from '../../../site/subjects/core/model';
 import type { Definition, StepDefinition } from '../definition';
 import { isDirect } from '../direct';
@@ -28,12 +29,12 @@ export const chosenFor = ({ chosen = [] }: Pick<Approval, 'chosen'>, index: numb
  * them too, unless the condition can never be true for this kind of subject in this space.
  */
 export const needsPeople = ({ asks, when }: Pick<StepDefinition, 'asks' | 'when'>, subject: Subject): boolean =>
-  asks.type === 'chosen' && (when === undefined || canHold(when, scopeOfOne(subject)));
+  kindOf(asks).isChosen && (when === undefined || canHold(when, scopeOfOne(subject)));
 
 /** The choices that carry over to a restart or renewal. A due date that has passed is dropped. */
 export function carriedOver(former: Approval, { steps }: Pick<Definition, 'steps'>, at: Instant): CarriedOver {
   const chosen = steps.flatMap((step, index) => {
-    const people = step.asks.type === 'chosen' ? stillChosenFor(former, formerIndexOf(former, steps, index)) : [];
+    const people = kindOf(step.asks).isChosen ? stillChosenFor(former, formerIndexOf(former, steps, index)) : [];
     return people.length === 0 ? [] : [{ step: index, people }];
   });
   // A direct request's requester may remove approvers, and must not get rid of an objector by restarting first.
@@ -85,5 +86,5 @@ function formerIndexOf(former: Approval, steps: readonly StepDefinition[], index
 
 const chosenIndexes = (steps: readonly Pick<StepDefinition, 'asks' | 'name'>[], onlyName?: string): readonly number[] =>
   steps.flatMap(({ asks, name }, index) =>
-    asks.type === 'chosen' && (onlyName === undefined || name === onlyName) ? [index] : [],
+    kindOf(asks).isChosen && (onlyName === undefined || name === onlyName) ? [index] : [],
   );

@@ -1,4 +1,5 @@
 import type { PersonId } from '../../../base/shared/brand';
+import { kindOf } from '../../../base/shared/steps/source-kinds';
 import type { Quorum, QuorumRule } from '../definition';
 import { hasEditorConsent } from '../editors/editor-answers';
 import type { Approver, DecisionKind, StepTerms } from '../model';
@@ -231,8 +232,9 @@ export function seatsOnOpening({ asks, vote, approvers, excluded }: OpeningStep)
 export const inactiveCandidates = ({ excluded, vote }: Pick<StepTerms, 'excluded' | 'vote'>): StepTerms['excluded'] =>
   excluded.filter(({ id, because, isVoter }) => because === 'inactive' && (isVoter || id !== vote?.moderator));
 
-export const namesEachPerson = ({ type }: StepTerms['asks']): boolean =>
-  ['user', 'field', 'chosen', 'page-owner', 'manager'].includes(type);
+/** Whether the source names each account, so that an inactive one leaves an empty seat. */
+export const namesEachPerson = (asks: StepTerms['asks']): boolean =>
+  kindOf(asks).found !== 'members' && !kindOf(asks).isExternal;
 
 type OpeningStep = Pick<StepTerms, 'asks' | 'vote' | 'approvers' | 'excluded'>;
 

@@ -1,4 +1,5 @@
 import { type AccountId, isFormer } from '../../../base/shared/brand';
+import { followsRequester } from '../../../base/shared/steps/source-kinds';
 import type { SubjectState } from '../../../site/subjects/core/model';
 import { isShownToCustomer } from '../customer';
 import type { Approval, Approver, Step } from '../model';
@@ -15,18 +16,18 @@ export function requestedFor(approval: Approval, { involved: { reporter } }: Sub
   return isFormer(reporter) ? undefined : reporter;
 }
 
-export const asksManager = ({ steps }: Approval): boolean => steps.some(({ asks }) => asks.type === 'manager');
+export const asksManager = ({ steps }: Approval): boolean => steps.some(({ asks }) => followsRequester(asks));
 
 /** Whether the seat was given for someone who is no longer the reporter, such as to that person's manager. */
 export const isForFormerReporter = ({ formerReporter }: Approver): boolean => formerReporter !== undefined;
 
 /** Whether this manager's step was approved for a person who is no longer the work item's reporter. */
 export const passedForOtherReporter = ({ hasOtherReporter }: Approval, { asks, status }: Step): boolean =>
-  hasOtherReporter === true && asks.type === 'manager' && status === 'approved';
+  hasOtherReporter === true && followsRequester(asks) && status === 'approved';
 
 /** Whether the step asks a manager, or the person whose email address is typed into a text field. */
 export const namesOnePerson = (step: Step, state: Pick<SubjectState, 'content'>): boolean =>
-  step.asks.type === 'manager' || typedIn(step, state) !== undefined;
+  followsRequester(step.asks) || typedIn(step, state) !== undefined;
 
 /**
  * Excludes both the requester and the reporter, even if the definition doesn't, in two cases: the step asks a manager

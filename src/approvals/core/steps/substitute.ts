@@ -1,5 +1,6 @@
 import type { AccountId } from '../../../base/shared/brand';
 import { mapSources, sourcesIn } from '../../../base/shared/steps/approver-sources';
+import { kindOf, listedCountOf } from '../../../base/shared/steps/source-kinds';
 import type { ApproverSource, Definition, StepDefinition, Terms } from '../definition';
 import type { Substitution } from './replaceable';
 import { replaceInQuorum } from './succession';
@@ -88,7 +89,7 @@ export function wouldHoldTwoSeats(
 
 /** One person may approve for several rows of a table, as when a department's owner takes on a second one. */
 function areInDifferentRows(step: StepDefinition, { from, to }: Substitution): boolean {
-  if (step.asks.type !== 'table' || lists(step.instead, from) || lists(step.instead, to)) return false;
+  if (kindOf(step.asks).found !== 'rows' || lists(step.instead, from) || lists(step.instead, to)) return false;
   return !sourcesOf(step).some((source) => lists(source, from) && lists(source, to));
 }
 
@@ -115,7 +116,7 @@ export function mayBeInTwoSteps(
   const mayLookUpSuccessor = (source: ApproverSource): boolean =>
     source.type === 'group' && groupsOfTo !== undefined
       ? hasAnyOf(source, groupsOfTo)
-      : source.type !== 'user' && source.type !== 'external';
+      : listedCountOf(source) === undefined;
   const possibleSteps = steps.filter(
     (step) => namesPerson(step, from) || namesPerson(step, to) || sourcesOf(step).some(mayLookUpSuccessor),
   );
@@ -129,5 +130,6 @@ export const wouldMissQuorum = (
   groupsOfTo: readonly string[],
 ): boolean =>
   steps.some(
-    (step) => requiredBy(step.quorum).includes(from) && step.asks.type !== 'user' && !asksAnyOf(step, groupsOfTo),
+    (step) =>
+      requiredBy(step.quorum).includes(from) && kindOf(step.asks).found !== 'listed' && !asksAnyOf(step, groupsOfTo),
   );

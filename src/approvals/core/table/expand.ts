@@ -1,4 +1,5 @@
 import { MAX_STEPS } from '../../../base/shared/steps/limits';
+import { listedCountOf } from '../../../base/shared/steps/source-kinds';
 import type { SubjectFacts } from '../../../site/subjects/core/model';
 import { MAX_PEOPLE, type PlainStepDefinition, type StepDefinition } from '../definition';
 import type { Step } from '../model';
@@ -41,7 +42,4 @@ export function fitInto(room: Room, matches: readonly RowMatch[]): readonly RowM
 const countNamedIn = (matches: readonly RowMatch[]): number =>
   matches.reduce((sum, { asks }) => sum + countNamed(asks), 0);
 
-function countNamed(asks: StepDefinition['asks']): number {
-  if (asks.type === 'external') return asks.emails.length;
-  return asks.type === 'user' ? asks.people.length : 0;
-}
+const countNamed = (asks: StepDefinition['asks']): number => listedCountOf(asks) ?? 0;

@@ -66,5 +66,5 @@ export const haveSameApprovers = (one: ApproverSource, other: ApproverSource): b
 function approversKey(asks: ApproverSource): string {
   if (asks.type === 'role') return `role:${asks.role.id}`;
   if (asks.type === 'group') return `group:${asks.groups.map(({ id }) => id).toSorted()}`;
-  return asks.type === 'user' ? `user:${asks.people.toSorted()}` : asks.type;
+  return asks.type === 'user' ? `user:${asks.people.toSorted()}` : JSON.stringify(asks);
 }

@@ -1,4 +1,5 @@
 import { sourcesIn } from '../../../base/shared/steps/approver-sources';
+import { approverCountOf } from '../../../base/shared/steps/source-kinds';
 import type { Definition, StepDefinition } from '../../core/definition';
 import { renewsEdits } from '../../core/editors/edit-renewal';
 import { kindsOf } from '../../core/scope';
@@ -15,7 +16,4 @@ export function renewalWarnings(draft: Pick<Definition, 'terms' | 'steps' | 'sco
 }
 
 const hasOneApprover = (step: StepDefinition): boolean =>
-  step.instead === undefined &&
-  sourcesIn(step).some(
-    ({ source }) => source.type === 'page-owner' || (source.type === 'user' && source.people.length === 1),
-  );
+  step.instead === undefined && sourcesIn(step).some(({ source }) => approverCountOf(source) === 1);

@@ -1,10 +1,11 @@
 import { checkCount, checkEach, checkUnique, type DefinitionFaults, faultIf } from '../../../base/shared/faults';
 import { checkProject, checkSpace } from '../../../base/shared/shapes';
 import { sourcesIn } from '../../../base/shared/steps/approver-sources';
+import { kindOf } from '../../../base/shared/steps/source-kinds';
 import { checkCondition } from '../../../site/subjects/conditions/check-condition';
 import type { Condition } from '../../../site/subjects/core/condition';
 import type { Effect, Subject } from '../../../site/subjects/core/model';
-import type { ApproverSource, DefinitionDraft, Scope, StepDefinition } from '../../core/definition';
+import type { DefinitionDraft, Scope, StepDefinition } from '../../core/definition';
 import { canHold, isFactOf, kindsOf } from '../../core/scope';
 import { conditionsIn } from '../../core/table/definition-conditions';
 
@@ -48,9 +49,7 @@ export function checkWithinScope(draft: DefinitionDraft): DefinitionFaults {
   return [
     ...checkEach('steps', steps, (path, step) => [
       ...checkScopeHas(`${path}.outsiders`, step.outsiders && 'work-item'),
-      ...sourcesIn(step).flatMap((placed) =>
-        checkScopeHas(`${path}.${placed.path}`, KIND_OF_ASKED[placed.source.type]),
-      ),
+      ...sourcesIn(step).flatMap((placed) => checkScopeHas(`${path}.${placed.path}`, kindOf(placed.source).onlyOn)),
       ...faultIf(lacksFact(step.asks), `${path}.asks.fact`, 'must be a field that something in the scope has'),
     ]),
     ...conditionsIn(draft).flatMap((placed) => {
@@ -76,19 +75,6 @@ const checkFeasible = (field: string, condition: Condition, scope: Scope): Defin
   );
 
 const SPACE_NAMES: Readonly<Record<Kind, string>> = { 'work-item': 'Jira space', page: 'Confluence space' };
-
-/** The kind of subject that each source of approvers needs. Undefined if it works for both kinds. */
-const KIND_OF_ASKED: Readonly<Record<ApproverSource['type'], Kind | undefined>> = {
-  user: undefined,
-  group: undefined,
-  external: undefined,
-  chosen: undefined,
-  manager: undefined,
-  'page-owner': 'page',
-  field: 'work-item',
-  role: 'work-item',
-  'space-permission': 'page',
-};
 
 const KIND_OF_EFFECT: Readonly<Record<Effect['type'], Kind | undefined>> = {
   transition: 'work-item',

@@ -10,6 +10,7 @@ import {
 import { nameKey } from '../../../base/shared/names';
 import { checkAccount, checkEmail, checkFieldId, checkSlackChannel, checkSlackTeam } from '../../../base/shared/shapes';
 import { sourcesIn } from '../../../base/shared/steps/approver-sources';
+import { approverCountOf, kindOf } from '../../../base/shared/steps/source-kinds';
 import type { Delivery } from '../../../messaging/core/delivery';
 import { isDomain } from '../../../site/people/core/addresses';
 import { checkCondition } from '../../../site/subjects/conditions/check-condition';
@@ -85,7 +86,7 @@ const DOMAINS = { min: 1, max: 10, one: 'domain', many: 'domains' };
 
 function checkOutsiders(field: string, { asks, outsiders, deadline }: StepDefinition): DefinitionFaults {
   if (outsiders === undefined) return [];
-  if (asks.type === 'table') return [{ field, problem: 'must be off in a step with a table of approvers' }];
+  if (kindOf(asks).found === 'rows') return [{ field, problem: 'must be off in a step with a table of approvers' }];
   return [
     ...checkCount(`${field}.domains`, outsiders.domains, DOMAINS),
     ...checkEach(`${field}.domains`, outsiders.domains, (path, domain) =>
@@ -109,13 +110,6 @@ export function namedCountOf({ asks, instead, deadline }: StepDefinition): numbe
   const counts = sourcesIn({ asks }).map(({ source }) => approverCountOf(source) ?? 0);
   const standingBy = instead?.type === 'user' ? instead.people.length : 0;
   return counts.reduce((most, count) => Math.max(most, count), 0) + standingBy + (deadline?.escalate.length ?? 0);
-}
-
-/** The number of people that the step asks. Undefined if the definition doesn't specify it. */
-function approverCountOf(asks: Asks): number | undefined {
-  if (asks.type === 'user') return asks.people.length;
-  if (asks.type === 'page-owner' || asks.type === 'manager') return 1;
-  return asks.type === 'external' ? asks.emails.length : undefined;
 }
 
 const checkEmails = (field: string, emails: readonly string[]): DefinitionFaults => [
@@ -155,9 +149,9 @@ function checkRule(field: string, rule: QuorumRule, asks: Asks): DefinitionFault
     case 'percent':
       return checkInteger(`${field}.percent`, rule.percent, 1, 100);
     case 'named':
-      if (asks.type === 'table')
+      if (kindOf(asks).found === 'rows')
         return [{ field: `${field}.type`, problem: 'must not name people, since each row of the table asks others' }];
-      if (asks.type === 'chosen' || asks.type === 'page-owner' || asks.type === 'manager')
+      if (kindOf(asks).isChosen || kindOf(asks).isOnePerson)
         return [{ field: `${field}.type`, problem: 'must not name people, since the step may not ask them' }];
       return [
         ...checkPeople(`${field}.people`, rule.people),
@@ -200,9 +194,9 @@ function checkVoteQuorum(field: string, { type, fail }: Quorum): DefinitionFault
 }
 
 /** If the approvers are looked up, any account may be among them. */
-function mayAsk(asks: ApproverSource, id: string): boolean {
+function mayAsk(asks: Asks, id: string): boolean {
   if (asks.type === 'user') return asks.people.some((each) => each === id);
-  return asks.type !== 'external';
+  return !kindOf(asks).isExternal;
 }
 
 const MAX_OPTION_CHARS = 100;

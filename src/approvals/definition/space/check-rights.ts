@@ -1,6 +1,7 @@
 import { checkEach, type DefinitionFaults, faultIf } from '../../../base/shared/faults';
 import { isRestrictedField } from '../../../base/shared/fields';
 import { sourcesIn } from '../../../base/shared/steps/approver-sources';
+import { kindOf } from '../../../base/shared/steps/source-kinds';
 import type { ProjectPermission } from '../../../clients/atlassian/jira/people';
 import type { Delivery } from '../../../messaging/core/delivery';
 import type { ConfirmedWorkspace } from '../../../messaging/workspaces/delivery-targets';
@@ -63,9 +64,10 @@ function checkAsked(
   asks: ApproverSource,
   { allowsExternal, fieldTypes, permissions }: SpaceRights,
 ): DefinitionFaults {
-  if (asks.type === 'external') return faultIf(!allowsExternal, path, EXTERNAL_NOT_ALLOWED);
+  const { found, isExternal } = kindOf(asks);
+  if (isExternal) return faultIf(!allowsExternal, path, EXTERNAL_NOT_ALLOWED);
   const isGroupField = asks.type === 'field' && !PERSON_FIELD_TYPE.test(fieldTypes?.get(asks.field.id) ?? '');
-  const listsMembers = asks.type === 'group' || asks.type === 'role' || isGroupField;
+  const listsMembers = found === 'members' || isGroupField;
   return faultIf(
     listsMembers && permissions?.includes('USER_PICKER') === false,
     path,

@@ -1,4 +1,5 @@
 import { type Instant, isExternal, type PersonId } from '../../../base/shared/brand';
+import { kindOf } from '../../../base/shared/steps/source-kinds';
 import { reminderNumber } from '../../../messaging/core/keys';
 import { readyAtOf } from '../../../messaging/core/quiet';
 import { replacementOf, requestRoundOf, showsOnlyLink } from '../../../messaging/core/replaced';
@@ -117,7 +118,7 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
     excerpt: isOutside ? undefined : excerpt,
     facts: [
       ...stepFacts(source),
-      ...managerFacts(approval, step, reader),
+      ...relationFacts(approval, step, reader),
       ...(others.length === 0 ? [] : [phrase`Also asked: ${byName(others)}`]),
       ...(omitsRequesterFact ? [] : [phrase`Requested by ${{ person: requester }}`]),
     ],
@@ -165,10 +166,11 @@ function notesForOutside(source: MessageSource, reader: PersonId): readonly Phra
   ];
 }
 
-const managerFacts = ({ requester }: Approval, step: Step, reader: PersonId): readonly Phrase[] =>
-  step.asks.type === 'manager' && step.named?.id === reader
-    ? [byName(phrase`You’re asked as ${{ person: step.named.requester ?? requester }}’s manager`)]
-    : [];
+function relationFacts({ requester }: Approval, { asks, named }: Step, reader: PersonId): readonly Phrase[] {
+  const { relation } = kindOf(asks);
+  if (relation === undefined || named?.id !== reader) return [];
+  return [byName(['You’re asked as ', { person: named.requester ?? requester }, `’s ${relation}`])];
+}
 
 /** The step's other approvers, unless the message lists their decisions. External approvers don't learn who they are. */
 export function alsoAsked(

@@ -1,5 +1,6 @@
 import { APP_COMMAND } from '../../../base/app-names';
 import { isExternal, type PersonId } from '../../../base/shared/brand';
+import { kindOf } from '../../../base/shared/steps/source-kinds';
 import { peopleText } from '../../../base/shared/text/with-people';
 import { slackDate } from '../../../messaging/blocks/elements';
 import { escapeMrkdwn } from '../../../messaging/blocks/limits';
@@ -125,7 +126,8 @@ const TELLS_OUTCOME: ReadonlySet<ClickRefusal> = new Set(['approval-closed', 'st
  */
 function couldLeakOutcome(refusal: ClickRefusal, { approval, step: index }: ClickContext): boolean {
   const { asks, named } = approval.steps[index] ?? {};
-  const mayAskGroup = asks?.type === 'group' || asks?.type === 'role' || (asks?.type === 'field' && !named);
+  const kind = asks && kindOf(asks);
+  const mayAskGroup = kind?.found === 'members' || (kind?.followsField === true && !named);
   return mayAskGroup && TELLS_OUTCOME.has(refusal);
 }
 

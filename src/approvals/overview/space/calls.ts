@@ -4,6 +4,7 @@ import { type Answer, answered, type RefusedAnswer, refused } from '../../../bas
 import { STALE_CURSOR } from '../../../base/shared/known-states';
 import { EXPORT_WAITS } from '../../../base/shared/pause';
 import { err, ok, type Result } from '../../../base/shared/result';
+import { kindOf } from '../../../base/shared/steps/source-kinds';
 import type { ConfluenceSpace } from '../../../clients/atlassian/confluence/lists';
 import { call } from '../../../features/call';
 import type { Viewer } from '../../../site/subjects/viewer';
@@ -52,7 +53,7 @@ const locationOf = ({ id, key }: ConfluenceSpace) => ({ kind: 'page', container:
 
 function firstStepOf({ steps, terms }: Definition): FirstStepView | undefined {
   const [first] = steps;
-  if (first === undefined || steps.some((step) => step.asks.type === 'chosen')) return undefined;
+  if (first === undefined || steps.some((step) => kindOf(step.asks).isChosen)) return undefined;
   const asks = definedAsksText(first.asks);
   return {
     asks,

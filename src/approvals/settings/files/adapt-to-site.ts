@@ -44,8 +44,21 @@ async function adaptGroupsRolesAndChannels(
   const projectForRoles = projects.find((key) => !absentKeys.includes(key));
 
   async function adaptApprovers(asks: ApproverSource): Promise<ApproverSource> {
-    if (asks.type === 'group') return { ...asks, groups: await references.groups(asks.groups) };
-    return asks.type === 'role' ? { ...asks, role: await references.role(asks.role, projectForRoles) } : asks;
+    switch (asks.type) {
+      case 'group':
+        return { ...asks, groups: await references.groups(asks.groups) };
+      case 'role':
+        return { ...asks, role: await references.role(asks.role, projectForRoles) };
+      // These have no ID of the other site, except those of people and fields, which are adapted already.
+      case 'user':
+      case 'field':
+      case 'manager':
+      case 'space-permission':
+      case 'chosen':
+      case 'page-owner':
+      case 'external':
+        return asks;
+    }
   }
 
   // Many rows of a table can ask the same group or role, which is looked up once.

@@ -1,5 +1,7 @@
+import { kindOf, type SourceType } from './source-kinds';
+
 type AskingStep = {
-  readonly asks: { readonly type: string };
+  readonly asks: { readonly type: SourceType };
   readonly deadline?: { readonly onExpiry?: string };
   readonly outsiders?: unknown;
 };
@@ -13,4 +15,4 @@ export const canRenewEdits = (steps: readonly AskingStep[]): boolean =>
 
 const approvesAtDeadline = ({ deadline }: AskingStep): boolean => deadline?.onExpiry === 'approve';
 
-const sharesOutside = ({ asks, outsiders }: AskingStep): boolean => asks.type === 'external' || Boolean(outsiders);
+const sharesOutside = ({ asks, outsiders }: AskingStep): boolean => kindOf(asks).isExternal || Boolean(outsiders);

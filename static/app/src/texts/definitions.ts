@@ -219,7 +219,7 @@ export const definitionTexts = {
     permissionHint:
       'On a site without space roles, this uses much of Atlassian’s hourly limit. Ask a group if you can.',
     roleHint: 'Everyone who has it in the work item’s space.',
-    reportersManager: 'the reporter’s manager',
+    ofReporter: (relation: string) => `the reporter’s ${relation}`,
     types: {
       user: 'People',
       group: 'A group',

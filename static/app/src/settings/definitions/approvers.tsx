@@ -1,5 +1,6 @@
 import { type ReactElement, useState } from 'react';
 import type { NamedChoice } from '../../../../../src/app/contract';
+import { kindOf } from '../../../../../src/base/shared/steps/source-kinds';
 import { ChoiceField, ChoiceSearchField, KeysField, useFields, useRoles } from '../../form/choice-fields';
 import { OptionField, PeopleField, TextsField, TypeField } from '../../form/fields';
 import { optionsOf } from '../../form/lists';
@@ -10,7 +11,7 @@ import { tableTexts } from '../../texts/approver-table';
 import { definitionTexts } from '../../texts/definitions';
 import { type Approvers, type ApproverTableForm, asksAddress, type Form, newApprovers, type StepForm } from './form';
 import { ManagerField } from './manager';
-import { isOffered, offeredAmong } from './offered';
+import { isOffered, isSourceOffered } from './offered';
 import { OutsiderFields } from './outsiders';
 import { TableField } from './table/table-field';
 import { TableView } from './table/table-view';
@@ -18,7 +19,12 @@ import { addressWords, approverWords, listerFor } from './words';
 
 const texts = definitionTexts.approvers;
 
-const TYPES = optionsOf(texts.types);
+/** “An email address in a field” is stored as `field`. */
+type Choice = Approvers['type'] | 'address';
+
+const TYPES = optionsOf<Choice>(texts.types);
+
+const typeOf = (choice: Choice): Approvers['type'] => (choice === 'address' ? 'field' : choice);
 
 const PERMISSIONS = optionsOf(texts.permissions);
 
@@ -28,10 +34,11 @@ export function useApproverSetting(step: FormPart<StepForm>, form: Form): Senten
   const part = member(step, 'asks');
   const { path, value, people } = part;
   const words = approverWords(value, people.nameOf, useFields().list, listerFor(part));
+  const { relation } = kindOf(value);
   return {
     path,
     label: texts.label,
-    words: value.type === 'manager' && form.terms.portal ? texts.reportersManager : words,
+    words: relation !== undefined && form.terms.portal ? texts.ofReporter(relation) : words,
     form: <ApproverFields step={step} form={form} />,
     below: value.type === 'table' && <TableView part={{ ...part, value }} />,
   };
@@ -39,27 +46,30 @@ export function useApproverSetting(step: FormPart<StepForm>, form: Form): Senten
 
 function ApproverFields({ step, form }: { step: FormPart<StepForm>; form: Form }): ReactElement {
   const [part, outsiders, source] = [member(step, 'asks'), member(step, 'outsiders'), useSource()];
-  // “An email address in a field” is stored as `field`, so only this form knows of it until a field is chosen.
-  const [chosen, setChosen] = useState<string>();
+  // Until a field is chosen, only this form knows that it should hold an address.
+  const [chosen, setChosen] = useState<Choice>();
   const isAddress = asksAddress(part.value, useFields().list) || chosen === 'address';
   const type = isAddress ? 'address' : part.value.type;
 
+  const { found, isExternal } = kindOf(part.value);
   const [dropped, setDropped] = useState<ApproverTableForm>();
 
-  function choose(next: { type: typeof type }): void {
+  function choose(next: { type: Choice }): void {
     setChosen(next.type);
     if (part.value.type === 'table' && part.value.rows.length > 0) setDropped(part.value);
     if (next.type === 'table') setDropped(undefined);
-    part.onChange((next.type === 'table' && dropped) || newApprovers(next.type === 'address' ? 'field' : next.type));
+    part.onChange((next.type === 'table' && dropped) || newApprovers(typeOf(next.type)));
   }
 
   return (
     <>
-      <TypeField<{ type: typeof type }>
+      <TypeField<{ type: Choice }>
         part={{ ...part, value: { type }, onChange: choose }}
         label={texts.type}
         hint={dropped && tableTexts.dropped(dropped.rows.length, texts.types.table)}
-        options={offeredAmong(TYPES, source, [type])}
+        options={TYPES.filter(
+          ({ value }) => value === type || isSourceOffered(kindOf({ type: typeOf(value) }), source),
+        )}
         create={(next) => ({ type: next })}
       />
       <Details
@@ -67,7 +77,7 @@ function ApproverFields({ step, form }: { step: FormPart<StepForm>; form: Form }
         project={(form.scope.type === 'chosen' && form.scope.projects[0]) || ''}
         isAddress={isAddress}
       />
-      {outsiders.value || (type !== 'external' && type !== 'table' && isOffered('outsiders', source)) ? (
+      {outsiders.value || (!isExternal && found !== 'rows' && isOffered('outsiders', source)) ? (
         <OutsiderFields part={outsiders} form={form} />
       ) : null}
     </>

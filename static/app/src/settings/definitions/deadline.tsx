@@ -1,4 +1,5 @@
 import type { ReactElement } from 'react';
+import { kindOf } from '../../../../../src/base/shared/steps/source-kinds';
 import { minutesPerDay, WHOLE_DAY_MINUTES } from '../../../../../src/base/shared/steps/working-day';
 import { describeZone, formatMinutes, type NamedUnit } from '../../form/calendar-hours';
 import { DurationField } from '../../form/duration-field';
@@ -62,7 +63,7 @@ type Props = { part: FormPart<DeadlineForm>; dayMinutes: number; hasCalendar: bo
 function expiryHint({ part: { value }, asks }: Props): string | undefined {
   if (value.onExpiry === 'wait') return texts.waiting;
   if (value.onExpiry !== 'approve') return undefined;
-  return asks.type === 'external' ? texts.externalSilence : texts.silence;
+  return kindOf(asks).isExternal ? texts.externalSilence : texts.silence;
 }
 
 function dueHint({ part: { value }, dayMinutes, hasCalendar }: Props): string {

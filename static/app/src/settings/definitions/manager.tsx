@@ -1,24 +1,23 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import { isSameName } from '../../../../../src/base/shared/names';
+import { followsRequester } from '../../../../../src/base/shared/steps/source-kinds';
 import { query } from '../../api';
 import { OptionField } from '../../form/fields';
 import type { FormPart, PartFaults } from '../../form/part';
-import { useIsForPages } from '../../form/source';
 import { managerTexts as texts } from '../../texts/outsiders';
 import type { Approvers } from './form';
 
 /** Undefined until Slack's profile fields have loaded. */
 function useProfileFields(enabled: boolean): readonly { name: string; isLocked: boolean }[] | undefined {
-  const isForPages = useIsForPages();
-  const { data } = useQuery({ ...query('choices/profile-fields'), enabled: enabled && !isForPages });
+  const { data } = useQuery({ ...query('choices/profile-fields'), enabled });
   return data?.ok ? data.value : undefined;
 }
 
 /** These don't prevent saving, because they are fixed in Slack. */
 export function useManagerFaults({ path, value }: FormPart<Approvers>): PartFaults {
-  const all = useProfileFields(value.type === 'manager');
-  if (value.type !== 'manager' || all === undefined) return [];
+  const all = useProfileFields(followsRequester(value));
+  if (!followsRequester(value) || all === undefined) return [];
   const found = all.filter(({ name }) => isSameName(name, value.field));
   if (found.length > 0 && found.every(({ isLocked }) => isLocked)) return [];
   return [{ field: `${path}.field`, problem: (found.length === 0 ? texts.missing : texts.editable)(value.field) }];

@@ -1,15 +1,16 @@
 import type { ReactNode } from 'react';
+import { approverCountOf, kindOf } from '../../../../../src/base/shared/steps/source-kinds';
 import { ListField, NumberField, PeopleField, TypeField } from '../../form/fields';
 import { optionsOf } from '../../form/lists';
 import { capitalize, type FormPart, member } from '../../form/part';
 import { type OptionalSetting, optional, type SentenceSetting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
 import {
+  type Approvers,
   asksAddress,
   type FieldKinds,
   newRule,
   type QuorumRuleForm,
-  type RowApprovers,
   type StepForm,
   withQuorumType,
 } from './form';
@@ -25,10 +26,8 @@ const VOTE_QUORUMS = QUORUMS.filter(({ value }) => value !== 'named' && value !=
 /** With a single approver, “all of them” and “one of them” say nothing. */
 export function isQuorumShown({ asks, quorum }: StepForm, fields: FieldKinds): boolean {
   if (quorum.type !== 'all' && quorum.type !== 'any') return true;
-  if (asks.type === 'manager' || asksAddress(asks, fields)) return false;
   if (asks.type === 'table') return [...asks.rows.map((row) => row.asks), asks.otherwise].some(canBeSeveral);
-  if (asks.type === 'user') return canBeSeveral(asks);
-  return asks.type === 'external' ? asks.emails.length > 1 : asks.type !== 'page-owner';
+  return canBeSeveral(asks) && !asksAddress(asks, fields);
 }
 
 /** Forgets “one of them” when an edit hides it. Otherwise, a person who is added later could approve alone. */
@@ -37,7 +36,7 @@ export function withoutHiddenQuorum(before: StepForm, after: StepForm, fields: F
   return isHiddenNow ? { ...after, quorum: withQuorumType(after.quorum, 'all') } : after;
 }
 
-const canBeSeveral = (asks: RowApprovers): boolean => asks.type !== 'user' || asks.people.length > 1;
+const canBeSeveral = (asks: Approvers): boolean => (approverCountOf(asks) ?? Number.POSITIVE_INFINITY) > 1;
 
 export function quorumSetting(step: FormPart<StepForm>): SentenceSetting {
   const part = member(step, 'quorum');
@@ -46,7 +45,7 @@ export function quorumSetting(step: FormPart<StepForm>): SentenceSetting {
   const { value } = part;
   // No one is an approver in every row of a table.
   const rules = value.type === 'any-of' ? value.rules : [value];
-  const offersNamed = step.value.asks.type !== 'table' || rules.some(({ type }) => type === 'named');
+  const offersNamed = kindOf(step.value.asks).found !== 'rows' || rules.some(({ type }) => type === 'named');
   const isPossible = (option: { value: string }): boolean => option.value !== 'named' || offersNamed;
   return {
     path: part.path,

@@ -1,5 +1,6 @@
 import type { DefinitionRow, NamedChoice } from '../../../../../src/app/contract';
 import { list } from '../../../../../src/base/shared/format';
+import { kindOf } from '../../../../../src/base/shared/steps/source-kinds';
 import { formatMinutes } from '../../form/calendar-hours';
 import { nameOfFact, nameOfField } from '../../form/condition';
 import { capitalize, type FormLocation } from '../../form/part';
@@ -40,9 +41,10 @@ const shortList: NameLister = (names, conjunction = 'and') =>
 /** Who approves, for a list of definitions: “Tom Okafor, then Dev Ellis”. */
 export function flowWords({ flow }: Pick<DefinitionRow, 'flow'>, nameOf: NameOf, fields: FieldKinds = []): string {
   const listed = flow.slice(0, MAX_LISTED_STEPS).map(({ asks, quorum, together }, index) => {
-    const who = asks.type === 'table' ? approverWords(asks, nameOf, fields) : deciderWords(asks, quorum, nameOf);
+    const { found, isExternal } = kindOf(asks);
+    const who = found === 'rows' ? approverWords(asks, nameOf, fields) : deciderWords(asks, quorum, nameOf);
     if (index > 0) return (together ? texts.meanwhile : texts.next)(who);
-    return asks.type === 'external' ? who : capitalize(who);
+    return isExternal ? who : capitalize(who);
   });
   return listed.join('') + texts.moreSteps(flow.length - listed.length);
 }
