@@ -49,9 +49,12 @@ export const JIRA_ADMIN: AdminRole = { type: 'jira-admin' };
 export const may = (approval: Approval, by: CommandCaller, power: Power, step?: number): boolean =>
   roleWith(approval, by, power, step) !== undefined;
 
+/** A stand-in acts from a notice that was forwarded to them. The approval's record doesn't know of that. */
+export type Retrier = { readonly id: PersonId; readonly isStandIn?: boolean };
+
 /** The people who get the notice about a failed action. Admins try again in History. */
-export const mayRetry = ({ requester, definition }: Approval, person: PersonId): boolean =>
-  person === requester || person === definition.owner;
+export const mayRetry = ({ requester, definition }: Approval, { id, isStandIn = false }: Retrier): boolean =>
+  isStandIn || id === requester || id === definition.owner;
 
 /** The caller's most privileged role that has this power. */
 const roleWith = (approval: Approval, by: CommandCaller, power: Power, step?: number): Role | undefined =>

@@ -6,6 +6,7 @@ import { questionAt } from '../core/commands/questions';
 import { isDirect } from '../core/direct';
 import { awaitsCancelling, mayVouch } from '../core/editors/vouching';
 import type { Approval, Step } from '../core/model';
+import type { Fix } from '../core/offers/fixes';
 import { requestAgainOffer } from '../core/offers/offers';
 import { isVetoed } from '../core/steps/quorum';
 import { awaitedIn, awaitsModerator, isEveryoneAway } from '../core/steps/vote';
@@ -27,7 +28,6 @@ import {
   adviceWithoutRestart,
   askToRequestAgain,
   availableVouchers,
-  type Fix,
   fixerOf,
   fixOfStuckStep,
   howToLetIn,
@@ -69,8 +69,9 @@ export function followUpOfTurn(approval: Approval, turn: ApprovalTurn, step: Ste
   const details = passed ? passedOnDetails(approval, turn, step) : detailsOf(approval, turn, step);
   if (details === undefined) return undefined;
   const { remedy, text = opening, ...rest } = details;
-  const advice = rest.fix || rest.needsAdmin ? adviceOnFix(approval, turn.who, rest.fix) : undefined;
-  return { turn: task, since, ...textsOf(text, remedy, fixerOf(approval, turn.who, rest.fix)), advice, ...rest };
+  const fixInStep = { fix: rest.fix, step: turn.step };
+  const advice = rest.fix || rest.needsAdmin ? adviceOnFix(approval, turn.who, fixInStep) : undefined;
+  return { turn: task, since, ...textsOf(text, remedy, fixerOf(approval, turn.who, fixInStep)), advice, ...rest };
 }
 
 /** A function if its words depend on who has the button. */
@@ -149,7 +150,7 @@ function absenceDetails(approval: Approval, step: Step): Details | undefined {
 function restartDetails(approval: Approval, turn: ApprovalTurn): Details {
   const { who: reader, task, passed } = turn;
   const obstacle = obstacleText(approval);
-  if (obstacle !== undefined) return { ...withoutRestart(approval, reader), cause: [obstacle.replace(/\.$/, '')] };
+  if (obstacle !== undefined) return { ...withoutRestart(approval, turn), cause: [obstacle.replace(/\.$/, '')] };
   if (requestAgainOffer(approval, reader)) return { action: mayVouch(approval, reader) ? 'vouch' : 'restart' };
   const advice = adviceWithoutRestart(approval, turn);
   if (passed) return { advice };
@@ -161,10 +162,10 @@ function restartDetails(approval: Approval, turn: ApprovalTurn): Details {
 }
 
 /** A request under another definition leaves this one open, so only cancelling ends it. */
-function withoutRestart(approval: Approval, reader: PersonId): Details {
+function withoutRestart(approval: Approval, { who: reader, step }: ApprovalTurn): Details {
   const text = 'Your turn: a new approval is needed, but it can’t start.';
   if (approval.status !== 'pending') return { text };
-  if (fixerOf(approval, reader, 'cancel') === 'reader')
+  if (fixerOf(approval, reader, { fix: 'cancel', step }) === 'reader')
     return { text, remedy: 'If this request can’t go on, cancel it.', action: 'cancel' };
   const remedy = (fixer: Fixer) =>
     `If this request can’t go on, ${fixer === 'reader' ? 'you' : 'an admin'} can cancel it.`;
@@ -207,9 +208,9 @@ export function followUpOfFault(approval: Approval, notice: Notification, step: 
   const opening = `Your turn: ${isAboutModerator ? 'the moderator' : 'an approver'} ${problem}.`;
   return {
     fix,
-    advice: adviceOnFix(approval, notice.recipient, fix),
+    advice: adviceOnFix(approval, notice.recipient, { fix, step: notice.step }),
     since: notice.createdAt,
-    ...textsOf(opening, orElse(remedy, otherwise), fixerOf(approval, notice.recipient, fix)),
+    ...textsOf(opening, orElse(remedy, otherwise), fixerOf(approval, notice.recipient, { fix, step: notice.step })),
     cause: person && ['The approval is waiting for ', { person }],
   };
 }

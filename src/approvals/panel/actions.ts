@@ -252,7 +252,8 @@ export function createActionCalls(deps: PanelContext) {
         const visible = await access.loadApproval(viewer, input.approvalId);
         if (!visible.ok) return visible.error;
         const { stored } = visible.value;
-        if (!mayRetry(stored.state, viewer.accountId)) return refused('Ask the requester or an admin to try again.');
+        if (!mayRetry(stored.state, { id: viewer.accountId }))
+          return refused('Ask the requester or an admin to try again.');
         const retry = await deps.retryAction(stored.state, { by: viewer.accountId, index: input.index });
         return retry.ok ? showOne(stored, viewer) : refused(retry.error.text);
       },

@@ -7,9 +7,9 @@ import { type NotificationStore, notificationKey } from '../../messaging/deliver
 import { sentences } from '../../site/subjects/core/writes/obstacle-words';
 import { isObstacle } from '../../site/subjects/core/writes/obstacles';
 import { effectsOf } from '../core/approval';
-import { mayRetry } from '../core/authority';
 import type { Approval } from '../core/model';
 import { retryOffer } from '../core/offers/offers';
+import { hasActionEnded } from '../core/verdict/action-end';
 import { actionIndex, actionKey } from '../notify/keys';
 import { actionText } from '../notify/words/status';
 import type { ApprovalView } from '../views/contract';
@@ -22,7 +22,7 @@ export async function loadFailedActions(
   at: Instant,
 ): Promise<ApprovalView['failedActions']> {
   const effects = effectsOf(approval);
-  const wanted = [...effects.keys()].filter((index) => retryOffer(approval, index, at));
+  const wanted = [...effects.keys()].filter((index) => !hasActionEnded(approval, index, at));
   if (wanted.length === 0) return undefined;
   const keys = wanted.map((index) => notificationKey(approval.id, actionKey(index)));
   const failed = (await notifications.loadAll(keys)).filter(
@@ -32,7 +32,7 @@ export async function loadFailedActions(
   return failed.map(detailsOf).map((failure) => ({
     index: actionIndex(failure),
     text: `Baton couldn’t ${actionText(effects[actionIndex(failure)])}. ${explain(failure)}`,
-    canRetry: mayRetry(approval, viewer),
+    canRetry: retryOffer(approval, { id: viewer }, { index: actionIndex(failure), at }) !== undefined,
   }));
 }
 

@@ -12,6 +12,7 @@ import { may } from '../core/authority';
 import { seenOf } from '../core/content/seen';
 import { isDirect } from '../core/direct';
 import type { CommandCaller } from '../core/model';
+import { fixOffer } from '../core/offers/fixes';
 import { rejectionsIn, remarksBefore } from '../core/steps/remarks';
 import { rowLabelOf } from '../core/table/labels';
 import { earlierApprovalsKey } from '../core/verdict/earlier-approvals';
@@ -35,7 +36,7 @@ import { toVoteView } from '../views/approval-view';
 import { toCardView, toDecideView, toRemarkViews } from '../views/card-view';
 import type { InboxEntry, InboxTask } from '../views/contract';
 import { viewExpiryOf } from '../views/expiry';
-import { mayApplyFix, tiedOptions } from '../views/may-view';
+import { tiedOptions } from '../views/may-view';
 import type { PanelContext } from './present';
 import { toRowSubject } from './viewer';
 
@@ -74,7 +75,9 @@ export function createInboxCalls({
     if (waiting.type !== 'follow-up' || (waiting.fix ?? waiting.toReplace) === undefined) return false;
     const { approval, fix, index: step } = waiting;
     const isAllowed = (by: CommandCaller): boolean =>
-      fix === undefined ? may(approval, by, 'replace') : mayApplyFix(approval, by, { fix, step }, clock.now());
+      fix === undefined
+        ? may(approval, by, 'replace')
+        : fixOffer(approval, by, { fix, step, at: clock.now() }) !== undefined;
     if (isAllowed({ id })) return true;
     if (isTimeUp(clock)) return false;
     const role = await roles.fetchViewerRole(approval, approval.subject).catch((error: unknown) => {

@@ -249,27 +249,31 @@ function cardLines(approval: Approval, card: ApprovalCard): readonly Sentence[] 
 const toSentences = (lines: readonly string[]): readonly Sentence[] =>
   lines.filter((line) => line !== '').map((line) => toSentence(splitAtPeople(line), slackDate));
 
-/** The inbox entry for a person's own request. It shows the first step in which they could remind someone. */
+/** The inbox entry for a person's own request. It shows the first step that has Remind, or else the first that waits. */
 export function toRequest(approval: ViewForSlack<Approval>): OwnRequest {
   const { id, subject, steps, requester } = approval;
-  const index = steps.findIndex(
-    (step, each) => step.approvers.some(isUndecided) && canRemindIn(approval, each, requester),
-  );
-  const step = steps[index];
-  const isOpen = step?.status === 'open';
-  const remind = approval.access === 'yes' ? reminderOffer(approval, { id: requester }, { step: index }) : undefined;
+  const waitingSteps = steps.flatMap((step, index) => {
+    if (step.status !== 'open' || !step.approvers.some(isUndecided)) return [];
+    const remind = approval.access === 'yes' ? reminderOffer(approval, { id: requester }, { step: index }) : undefined;
+    return [{ step, index, remind }];
+  });
+  const shown =
+    waitingSteps.find(({ remind }) => remind) ??
+    waitingSteps.find(({ index }) => canRemindIn(approval, index, requester));
   const wait = approval.status === 'pending' ? waitStateOf(approval) : undefined;
   const state = wait === undefined || wait.holdUp === 'waiting' ? [] : [HOLD_UP_LABELS[wait.holdUp]];
   return {
     noun,
     subject,
     title: titleOf(approval, { note: approval.note?.comment }),
-    progress: [...(isOpen ? progressFacts(approval, step) : []), ...state].join(' · '),
+    progress: [...(shown ? progressFacts(approval, shown.step) : []), ...state].join(' · '),
     waitingFor: wait && waitingForSentence(approval, wait),
     isPaused: approval.subjectClosedAt !== undefined,
     waitsForOthers: wait !== undefined && waitsForOthers(wait, approval.requester),
     buttons: (behavior) => [
-      ...(remind && canDecideInSlack(behavior) ? [remindButton(subject, partToken(id, index), remind)] : []),
+      ...(shown?.remind && canDecideInSlack(behavior)
+        ? [remindButton(subject, partToken(id, shown.index), shown.remind)]
+        : []),
       openButton(subject),
     ],
   };

@@ -1,4 +1,4 @@
-import { isExternal, type PersonId } from '../../base/shared/brand';
+import type { PersonId } from '../../base/shared/brand';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { RefusedClick, UserAction } from '../../messaging/bridge/engine';
 import { ownTopicOf } from '../../messaging/core/model';
@@ -6,7 +6,7 @@ import { notificationKey } from '../../messaging/delivery/store';
 import { effectsOf } from '../core/approval';
 import { mayRetry } from '../core/authority';
 import type { Approval } from '../core/model';
-import { actionFailedKey, actionIndex, actionKey } from '../notify/keys';
+import { actionFailedKey, actionIndex, actionKey, isForwarded } from '../notify/keys';
 import { refused } from '../notify/slack/answers';
 
 /** `hasFailed` is set if only the message still says that the action failed. */
@@ -28,6 +28,7 @@ export function retryAskedBy(
   approval: Approval,
   { by, message, deletedRow }: UserAction,
 ): Result<AskedRetry, RefusedClick> {
+  if (!mayRetry(approval, { id: by, isStandIn: message && isForwarded(message) })) return err(NOT_YOURS);
   if (deletedRow !== undefined) return retryWithoutRow(approval, by, deletedRow);
   const failure = message && ownTopicOf(message) === 'action-failed' ? message.failure : undefined;
   return failure === undefined ? err(refused('not-found')) : ok({ index: actionIndex(failure) });
@@ -35,7 +36,6 @@ export function retryAskedBy(
 
 /** A row's key is a hash. That of an action's first notice can be computed again, but not that of a failed retry. */
 function retryWithoutRow(approval: Approval, by: PersonId, deletedRow: string): Result<AskedRetry, RefusedClick> {
-  if (isExternal(by) || !mayRetry(approval, by)) return err(NOT_YOURS);
   const effects = effectsOf(approval);
   const isNoticeOf = (index: number): boolean =>
     notificationKey(approval.id, actionFailedKey(actionKey(index), by)) === deletedRow;

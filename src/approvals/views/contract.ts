@@ -4,6 +4,7 @@ import type { NoticeView } from '../../features/history/contract';
 import type { DelegationView } from '../../site/people/core/delegation-view';
 import type { UnknownAccessReason } from '../../site/subjects/core/access';
 import type { ApprovalOutcome, DecisionKind, DecisionSurface, Step } from '../core/model';
+import type { Fix } from '../core/offers/fixes';
 import type { TurnTask } from '../core/turns/turn';
 import type { AwaitedTask, HoldUp } from '../core/turns/wait-state';
 import type { DecidingApproval } from '../core/verdict/verdict';
@@ -83,8 +84,6 @@ export type ApproverView = {
   /** The person who had this seat before. `hasLeft` is true if they were replaced for being deactivated. */
   predecessor?: { id: string; hasLeft: boolean };
 };
-
-type Fix = 'add-approver' | 'reassign' | 'close-vote' | 'restart' | 'cancel';
 
 export type StepView = {
   name: string;

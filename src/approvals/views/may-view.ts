@@ -12,7 +12,6 @@ import { commandOffer } from '../core/offers/try-command';
 import { reassignableIn } from '../core/steps/vacancies';
 import { resultOf } from '../core/steps/vote';
 import { cardOf } from '../notify/card';
-import { FIXES, type Fix } from '../notify/words/advice';
 import { addedVoteText } from '../notify/words/vote-result';
 import { toDecideView } from './card-view';
 import type { AllowedActionsView, TiedOption } from './contract';
@@ -75,25 +74,6 @@ export function allowedActionsWithoutRole(
   const plain = allowedActionsOf(approval, { id }, at);
   const asJiraAdmin = allowedActionsOf(approval, { id, role: JIRA_ADMIN }, at);
   return { plain, dependsOnRole: !isSameJson(plain, asJiraAdmin) };
-}
-
-/** Takes a role, because a person whom an approver adds comes on top of the quorum, and so doesn't help. */
-export function mayApplyFix(
-  approval: Approval,
-  by: CommandCaller,
-  { fix, step }: { fix: Fix; step: number },
-  at: Instant,
-): boolean {
-  if (!may(approval, by, FIXES[fix].power, step)) return false;
-  const { addTo, reassign, closeVote, restart, cancel } = allowedActionsOf(approval, by, at);
-  const isAccepted: Record<Fix, boolean> = {
-    'add-approver': addTo.includes(step),
-    reassign: reassign.some((seat) => seat.step === step),
-    'close-vote': closeVote?.step === step,
-    restart,
-    cancel,
-  };
-  return isAccepted[fix];
 }
 
 type CommandPredicate = (command: ApprovalCommand) => boolean;

@@ -1,10 +1,10 @@
 import type { AccountId, Instant } from '../../base/shared/brand';
 import type { AdminRole, Approval } from '../core/model';
+import { fixOffer } from '../core/offers/fixes';
 import { lacksRequester } from '../core/turns/requester-turns';
 import { editCauseText, editRemedyText, type Fixer, stuckStepAdvice } from '../core/words';
 import { askToRequestAgain, availableVouchers, fixOfStuckStep, whichAdminToAsk } from '../notify/words/advice';
 import type { StepView } from './contract';
-import { mayApplyFix } from './may-view';
 
 type Viewer = { readonly viewer?: AccountId; readonly role?: AdminRole; readonly at: Instant };
 
@@ -33,7 +33,7 @@ export function toStuckView(
   if (vouchers.length > 0) return { deadlock, advice: askToRequestAgain(vouchers) };
 
   const fix = fixOfStuckStep(approval, step, reason);
-  if (fix !== undefined && mayApplyFix(approval, { id: viewer, role }, { fix, step: index }, at))
+  if (fix !== undefined && fixOffer(approval, { id: viewer, role }, { fix, step: index, at }))
     return { deadlock: textFor('reader'), fix };
   return { deadlock, advice: whichAdminToAsk(approval, viewer) };
 }

@@ -1,5 +1,6 @@
 import { type Instant, isExternal, type PersonId, toAccountId } from '../../../base/shared/brand';
 import { err, type Result } from '../../../base/shared/result';
+import { mayRetry, type Retrier } from '../authority';
 import type { ApprovalRefusal } from '../command';
 import { checkDecision, checkReminder, checkWithdrawal, type FoundDecision } from '../commands/checks';
 import { checkReassignment } from '../commands/manage-approvers';
@@ -28,7 +29,7 @@ type DecisionOffer = Seat & { readonly step: StepToDecide };
 export type UndoOffer = ActionOffer<'withdraw', FoundDecision>;
 
 /** Without `at`, the time is the latest that the record knows of: see `knownTimeOf`. */
-type InStep = { readonly step: number; readonly at?: Instant };
+export type InStep = { readonly step: number; readonly at?: Instant };
 
 /** Stands for a person who has yet to be chosen. No account has this ID. */
 export const ANYONE = toAccountId('placeholder');
@@ -45,7 +46,7 @@ const offerIf = <Action extends string, Found>(
  * Messages are drawn without a clock. `withDelegationsAt` gives their open steps the present time as `staffedAt`, and
  * a timer sets `undoEndedAt` when the time to undo a closed step has passed.
  */
-function knownTimeOf({ steps, undoEndedAt = 0 }: Approval, index: number): Instant {
+export function knownTimeOf({ steps, undoEndedAt = 0 }: Approval, index: number): Instant {
   const step = steps[index];
   if (step?.status === 'open') return step.staffedAt;
   return Math.max(step && 'closedAt' in step ? step.closedAt : 0, undoEndedAt);
@@ -162,5 +163,9 @@ export function requestAgainOffer(
 }
 
 /** Try again, for the outcome's action at `index`. That it has failed is in its own row, and not in the approval. */
-export const retryOffer = (approval: Approval, index: number, at?: Instant): ActionOffer<'retry-action'> | undefined =>
-  hasActionEnded(approval, index, at) ? undefined : ({} as ActionOffer<'retry-action'>);
+export const retryOffer = (
+  approval: Approval,
+  by: Retrier,
+  { index, at }: { readonly index: number; readonly at?: Instant },
+): ActionOffer<'retry-action'> | undefined =>
+  mayRetry(approval, by) && !hasActionEnded(approval, index, at) ? ({} as ActionOffer<'retry-action'>) : undefined;

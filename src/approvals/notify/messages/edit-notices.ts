@@ -3,7 +3,7 @@ import { phrase } from '../../../messaging/templates/phrase';
 import { splitAtPeople } from '../../../site/subjects/core/person-token';
 import { isPassedByVote } from '../../core/approval';
 import { closingVersionOf, lastApprovedVersionOf } from '../../core/content/page-versions';
-import { seatOf } from '../../core/steps/seat';
+import { decisionOffer } from '../../core/offers/offers';
 import { changesTableField } from '../../core/table/rows';
 import { labelsOf } from '../../core/verdict/label-state';
 import { HOW_TO_GIVE_ACCESS, RESTART_OR_UNDO, UNCHECKED_CAUSE } from '../../core/words';
@@ -27,8 +27,9 @@ export function askedAgain(source: MessageSource): ApprovalMessage {
 }
 
 export function contentChanged(source: MessageSource): ApprovalMessage {
-  const { approval, row } = source;
-  const mayDecide = row.recipient !== undefined && seatOf(approval, row.recipient).ok;
+  const { approval } = source;
+  const reader = source.row.recipient;
+  const mayDecide = reader !== undefined && approval.steps.some((_, step) => decisionOffer(approval, reader, { step }));
   const changesRows = approval.status === 'pending' && changesTableField(approval, latestChangesOf(approval).changes);
   const typeForOthers = changesRows ? 'changed-row' : 'changed';
   const message = sayChanged(source, mayDecide ? 'changed-undecided' : typeForOthers, {

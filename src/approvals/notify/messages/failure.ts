@@ -32,7 +32,8 @@ export function actionFailed(source: MessageSource): ApprovalMessage {
   const { approval, row, isEmail, isTitlesOnly } = source;
   const { notes, quotes } = failureLines(row.failure);
   const effect = row.failure && effectsOf(approval)[actionIndex(row.failure)];
-  const retry = row.failure && retryOffer(approval, actionIndex(row.failure));
+  const reader = row.recipient && { id: row.recipient, isStandIn: isForwarded(row) };
+  const retry = reader && row.failure && retryOffer(approval, reader, { index: actionIndex(row.failure) });
   // An email has no Try again.
   const hasButtonInPanel = isEmail && !isForwarded(row);
   return {

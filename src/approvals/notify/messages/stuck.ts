@@ -65,7 +65,7 @@ function stuckStep(source: MessageSource, step: Step, reason: DeadlockReason): A
     step.excluded.every(({ because }) => because === 'inactive');
   const [problem, ...otherCauses] =
     isWholeCause && deactivated.length > 0 ? deactivated : [deadlockText(source, step, reason), ...deactivated];
-  const fixer = fixerOf(approval, row.recipient, fixOfStuckStep(approval, step, reason));
+  const fixer = fixerOf(approval, row.recipient, { fix: fixOfStuckStep(approval, step, reason), step: row.step });
   const remedies = remedyNotes(source, step, reason, fixer);
   return {
     ...say(source, 'stuck', { problem }),
@@ -84,7 +84,8 @@ function remedyNotes({ approval }: MessageSource, step: Step, reason: DeadlockRe
 function stuckByEdit(source: MessageSource, step: Step, editors: readonly PersonId[]): ApprovalMessage {
   const { approval } = source;
   const reader = source.row.recipient;
-  const remedy = editRemedyText(approval, step, reader, fixerOf(approval, reader, 'add-approver'));
+  const fixer = fixerOf(approval, reader, { fix: 'add-approver', step: source.row.step });
+  const remedy = editRemedyText(approval, step, reader, fixer);
   const problem = phrase`Too few approvers are left, because ${namesFor(reader, editors)} edited the ${itemOf(approval.subject)}.`;
   const message = { ...say(source, 'stuck', { problem }), advice: [[remedy]] };
   if (reader === undefined || !mayVouch(approval, reader))
@@ -104,7 +105,8 @@ function adviceNotes({ approval, row }: MessageSource, step: Step): readonly Phr
   // No role lets an excluded moderator break the tie.
   if (step.deadlock.reason === 'no-moderator' && row.recipient && row.recipient === step.vote?.moderator)
     return [whichAdminToAsk(approval, row.recipient) ?? ['If you’re an admin yourself, ask another one.']];
-  const advice = adviceOnFix(approval, row.recipient, fixOfStuckStep(approval, step, step.deadlock.reason));
+  const fix = fixOfStuckStep(approval, step, step.deadlock.reason);
+  const advice = adviceOnFix(approval, row.recipient, { fix, step: row.step });
   return advice === undefined ? [] : [advice];
 }
 

@@ -1,12 +1,13 @@
 import { type AccountId, isExternal, type PersonId } from '../../../base/shared/brand';
 import { list } from '../../../base/shared/format';
 import { peopleText, type TextWithPeople } from '../../../base/shared/text/with-people';
-import { may, type Power } from '../../core/authority';
+import { may } from '../../core/authority';
 import { isDirect } from '../../core/direct';
 import { contactOf } from '../../core/editors/edit-state';
 import { passiveEditorsOf } from '../../core/editors/passive-editors';
 import { awaitsCancelling, vouchersFor } from '../../core/editors/vouching';
 import type { Approval, DeadlockReason, Step } from '../../core/model';
+import { type Fix, fixOffer } from '../../core/offers/fixes';
 import { restartOffer } from '../../core/offers/offers';
 import { isVetoed } from '../../core/steps/quorum';
 import { areApproversHidden, currentApprovers } from '../../core/steps/steps';
@@ -22,16 +23,13 @@ import type { Fixer } from '../../core/words';
  * has arrived, so the advice claims neither.
  */
 
-/** The buttons that get an approval moving again. Only Baton's pages have them. */
-export const FIXES = {
-  'add-approver': { label: 'Add an approver', power: 'add' },
-  reassign: { label: 'Reassign', power: 'reassign' },
-  'close-vote': { label: 'Close vote', power: 'close-vote' },
-  restart: { label: 'Restart', power: 'restart' },
-  cancel: { label: 'Cancel approval', power: 'cancel' },
-} satisfies Record<string, { label: string; power: Power }>;
-
-export type Fix = keyof typeof FIXES;
+const FIX_LABELS: Record<Fix, string> = {
+  'add-approver': 'Add an approver',
+  reassign: 'Reassign',
+  'close-vote': 'Close vote',
+  restart: 'Restart',
+  cancel: 'Cancel approval',
+};
 
 /** Undefined if the definition or a permission has to change first. */
 export function fixOfStuckStep(approval: Approval, step: Step, reason: DeadlockReason): Fix | undefined {
@@ -57,17 +55,23 @@ export const availableVouchers = (approval: Approval, step: Step): readonly Acco
     ? vouchersFor(approval, step).filter((id) => isAvailableToAsk(approval, id))
     : [];
 
-/** Whether the reader's part in the approval gives them the button. An admin's role takes a lookup, so it doesn't count. */
-export const fixerOf = (approval: Approval, reader: PersonId | undefined, fix: Fix | undefined): Fixer =>
-  reader !== undefined && fix !== undefined && !isExternal(reader) && may(approval, { id: reader }, FIXES[fix].power)
-    ? 'reader'
-    : 'admin';
+type FixInStep = { readonly fix: Fix | undefined; readonly step: number };
 
-export function adviceOnFix(approval: Approval, reader: PersonId | undefined, fix?: Fix): TextWithPeople | undefined {
+/** Whether the reader's part in the approval gives them the button. An admin's role takes a lookup, so it doesn't count. */
+export function fixerOf(approval: Approval, reader: PersonId | undefined, { fix, step }: FixInStep): Fixer {
+  if (reader === undefined || isExternal(reader) || fix === undefined) return 'admin';
+  return fixOffer(approval, { id: reader }, { fix, step }) ? 'reader' : 'admin';
+}
+
+export function adviceOnFix(
+  approval: Approval,
+  reader: PersonId | undefined,
+  { fix, step }: FixInStep,
+): TextWithPeople | undefined {
   if (reader === undefined || isExternal(reader)) return undefined;
   if (fix === undefined) return whichAdminToAsk(approval, reader);
-  const { label } = FIXES[fix];
-  if (fixerOf(approval, reader, fix) === 'reader') return [`Select ${label} under Approvals.`];
+  const label = FIX_LABELS[fix];
+  if (fixOffer(approval, { id: reader }, { fix, step })) return [`Select ${label} under Approvals.`];
   if (reader !== approval.definition.owner) return whichAdminToAsk(approval, reader);
   return [`If you’re an admin, select ${label} under Approvals.`];
 }
@@ -76,16 +80,16 @@ export function adviceOnFix(approval: Approval, reader: PersonId | undefined, fi
 export const howToLetIn = (shutOutCause?: string): string =>
   shutOutCause === undefined ? 'Give them access and send a reminder' : 'Have that undone';
 
-/** What a notice can suggest. No one has to do these. Those without a `power` are in Baton's settings, for admins. */
+/** What a notice can suggest. No one has to do these. */
 const OPTIONS = {
-  remind: { words: 'send a reminder', power: 'remind' },
-  reassign: { words: 'reassign the approval', power: 'reassign' },
-  'add-approver': { words: 'add an approver', power: 'add' },
-  'close-vote': { words: 'close the vote', power: 'close-vote' },
-  cancel: { words: 'cancel the request', power: 'cancel' },
-  'retry-in-history': { words: 'try again in Baton’s History', power: undefined },
-  'check-health': { words: 'check Health in Baton’s settings', power: undefined },
-} as const satisfies Record<string, { words: string; power: Power | undefined }>;
+  remind: 'send a reminder',
+  reassign: 'reassign the approval',
+  'add-approver': 'add an approver',
+  'close-vote': 'close the vote',
+  cancel: 'cancel the request',
+  'retry-in-history': 'try again in Baton’s History',
+  'check-health': 'check Health in Baton’s settings',
+};
 
 export type NoticeOption = keyof typeof OPTIONS;
 
@@ -97,8 +101,11 @@ export function adviceOnOptions(
 ): readonly TextWithPeople[] {
   if (reader === undefined || isExternal(reader)) return [];
   const isOwn = (option: NoticeOption): boolean => {
-    const { power } = OPTIONS[option];
-    return power !== undefined && may(approval, { id: reader }, power);
+    // These two are in Baton's settings, for admins.
+    if (option === 'retry-in-history' || option === 'check-health') return false;
+    // Only the right counts, because the hour between two reminders passes while the notice stays.
+    if (option === 'remind') return may(approval, { id: reader }, 'remind');
+    return approval.steps.some((_, step) => fixOffer(approval, { id: reader }, { fix: option, step }));
   };
   const [own, others] = [options.filter(isOwn), options.filter((option) => !isOwn(option))];
   return [
@@ -109,7 +116,7 @@ export function adviceOnOptions(
 
 const optionsText = (options: readonly NoticeOption[]): string =>
   list(
-    options.map((option) => OPTIONS[option].words),
+    options.map((option) => OPTIONS[option]),
     { conjunction: 'or' },
   );
 

@@ -25,15 +25,17 @@ it('says where Try again is in the email about a failed action, or whom to ask i
   expect(notesOf({ approval, row })).toBe('[]');
 });
 
-it('offers Try again only while the outcome still calls for the action', () => {
+it('offers Try again only to a person who may, and while the outcome still calls for the action', () => {
   const closed = closedApproval();
   const approved = { ...closed, terms: { ...closed.terms, onApproved: [{ type: 'add-label', label: 'ok' } as const] } };
   const row = { kind: 'notice', step: 0, round: 0, recipient: RITA, topic: 'action-failed' } as const;
   const failure = { kind: 'effect', step: 0, round: 0, reason: 'forbidden' } as const;
-  const offerIn = (state: typeof closed) =>
-    messageOf({ approval: inFull(state), row: { ...row, failure } }).offers?.retry;
+  const offerIn = (state: typeof closed, notice: MessageSource['row'] = row) =>
+    messageOf({ approval: inFull(state), row: { ...notice, failure } }).offers?.retry;
 
   expect(offerIn(approved)).toBeDefined();
+  expect(offerIn(approved, { ...row, recipient: BEN })).toBeUndefined();
+  expect(offerIn(approved, forwardedKey(row, BEN))).toBeDefined();
   expect(offerIn({ ...approved, outdatedAt: closed.closedAt })).toBeUndefined();
 });
 
