@@ -62,7 +62,7 @@ const ILLEGAL_APPROVALS: Record<keyof typeof APPROVAL_RULES, object> = {
   'keepsStatus only if approved': { keepsStatus: true },
   'validity goes with validUntil': { ...APPROVED, validUntil: 0 },
   'validity only if approved': { validity: 'valid', validUntil: 0 },
-  'notRenewed needs validity': { ...FINAL, notRenewed: 'succeeded' },
+  'notRenewed needs validity': { ...FINAL, notRenewed: 'has-successor' },
   'closed only if every step is': { ...FINAL, status: 'expired', steps: [OPEN] },
   'approved only if every step has passed, or by rule': { ...APPROVED, steps: [EXPIRED] },
   'byRule only if approved and final': { ...BY_RULE, settled: false },

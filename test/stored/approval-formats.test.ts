@@ -7,11 +7,13 @@ import { overrulerOf } from '../../src/approvals/core/verdict/verdict';
 import { pauseText } from '../../src/approvals/core/words';
 import { planEditNews } from '../../src/approvals/notify/planning/edit-news';
 import { approvalCodec, type StoredApproval } from '../../src/approvals/store/store';
+import { upgrade } from '../../src/approvals/store/upgrade';
 import { toApprovalId } from '../../src/base/shared/brand';
+import { NewerFormatError, UnreadableError } from '../../src/base/shared/errors';
 import { readLines, type Value } from './fixtures';
 
 /**
- * The conversion of approvals to format 3. Where no stored row lacks a member, a test takes it out of the rows that have
+ * The conversion of stored approvals. Where no stored row lacks a member, a test takes it out of the rows that have
  * it, so that the stored value shows what is right.
  */
 
@@ -28,6 +30,10 @@ const withApproval = (row: Value, members: object): Value => ({
 });
 const withSteps = (row: Value, members: (step: Step) => object): Value =>
   withApproval(row, { steps: rawOf(row).steps.map((step) => ({ ...step, ...members(step) })) });
+
+const inFormat = (row: Value, v: number): Value => ({ ...row, data: { ...Object(row.data), v } });
+/** Rewrites the row, so that it has only what the present format has. */
+const inPresentFormat = (row: Value): Value => ({ ...row, ...approvalCodec.write(approvalCodec.parse(row)) });
 
 function rowsWhere(matches: (approval: Approval, row: Value) => boolean): readonly Value[] {
   const found = rows.filter((row) => matches(rawOf(row), row));
@@ -180,9 +186,74 @@ describe('an edit without `editNews`', () => {
 
   it('was told to no one in format 3, so that the next edit is news', () => {
     for (const row of rowsWhere(({ status, changed, editNews }) => status === 'pending' && !!changed && !editNews)) {
-      expect(isNextEditNews(open({ ...row, data: { ...Object(row.data), v: 3 } }))).toBe(true);
+      expect(isNextEditNews(open(inFormat(row, 3)))).toBe(true);
     }
   });
+});
+
+describe.each([
+  ['why a step was rejected', (step: Step) => step.status === 'rejected' && step.because === 'quorum', 'because'],
+  ['why a step expired', (step: Step) => step.status === 'expired', 'because'],
+  ['what silence approved', (step: Step) => step.status === 'approved' && step.because === 'expiry', 'basis'],
+])('a record that doesn’t say %s', (_, lacksIt, member) => {
+  const complete = () => rowsWhere(({ steps }) => steps.some(lacksIt)).map(inPresentFormat);
+  const incomplete = (row: Value) => withSteps(row, (step) => (lacksIt(step) ? { [member]: undefined } : {}));
+
+  it.each([2, 3, 4, 5])('is completed in format %i', (v) => {
+    for (const row of complete()) expect(open(inFormat(incomplete(row), v)).steps).toMatchObject(open(row).steps);
+  });
+
+  it('is damaged in the present format', () => {
+    for (const row of complete()) expect(() => open(incomplete(row))).toThrow(UnreadableError);
+  });
+});
+
+describe('a renewal that didn’t start because a newer approval had replaced this one', () => {
+  it.each([2, 5])('has the obstacle `has-successor` in format %i', (v) => {
+    for (const row of rowsWhere((approval) => Object(approval).notRenewed === 'succeeded')) {
+      const edited = { since: 1, by: [], notRenewed: { because: 'succeeded', at: 2 } };
+
+      expect(open(inFormat(withApproval(row, { edited }), v))).toMatchObject({
+        notRenewed: 'has-successor',
+        edited: { notRenewed: { because: 'has-successor', at: 2 } },
+      });
+    }
+  });
+});
+
+describe('a row that isn’t converted', () => {
+  const [row = { data: {} }] = rows;
+
+  it('is left as it is in the present format', () => {
+    const present = inPresentFormat(row);
+
+    expect(upgrade(present)).toBe(present);
+  });
+
+  it('is refused as newer in the next format', () => {
+    const next = inFormat(row, Object(inPresentFormat(row).data).v + 1);
+
+    expect(() => open(next)).toThrow(NewerFormatError);
+  });
+
+  it.each([
+    ['steps', { steps: 'none' }],
+    ['basis.digest', { basis: { parts: {} } }],
+    ['requester', { requester: 7 }],
+  ])('names its damaged member %s in an earlier format', (path, members) => {
+    const issues = [expect.objectContaining({ field: `data.approval.${path}` })];
+
+    expect(() => open(withApproval(row, members))).toThrow(expect.objectContaining({ issues }));
+  });
+});
+
+it('converts every stored row without changing what was read', () => {
+  for (const row of rows) {
+    const before = structuredClone(row);
+
+    expect(upgrade(row)).not.toBe(row);
+    expect(row).toEqual(before);
+  }
 });
 
 it('reads each converted row the same after it has been written', () => {

@@ -141,9 +141,12 @@ it('keeps a delegation that names an email address, or has been ended or announc
   }
 });
 
-/** Nothing reads an approval's `lostAccess`, or an approver's `wasCleared`, so a rewrite drops them. */
-const withoutUnreadMembers = (data: unknown): unknown =>
-  JSON.parse(JSON.stringify(data), (key, member) => (['lostAccess', 'wasCleared'].includes(key) ? undefined : member));
+/** A rewrite drops an approval's `lostAccess` and an approver's `wasCleared`, which nothing reads, and renames a value. */
+const asRewritten = (data: unknown): unknown =>
+  JSON.parse(JSON.stringify(data), (key, member) => {
+    if (key === 'notRenewed' && member === 'succeeded') return 'has-successor';
+    return ['lostAccess', 'wasCleared'].includes(key) ? undefined : member;
+  });
 
 /** A run on existing pages and a kept version are stored among the definitions, and a bundle among the assignments. */
 const OTHER_KINDS = /^(existing-|def-.*#|bdl-)/;
@@ -158,7 +161,7 @@ it.each(Object.entries(rewrites))('loses no data when rewriting any stored %s', 
 
     // Every write recalculates when the record is next due.
     const { dueAt, ...lasting } = value;
-    const { v: _format, ...data } = Object(name === 'approval' ? withoutUnreadMembers(value.data) : value.data);
+    const { v: _format, ...data } = Object(name === 'approval' ? asRewritten(value.data) : value.data);
     // Held work that is hidden from Baton gets the sort key by which Health finds it.
     const { postponed, routing, search } = Object(data.assignment);
     const sortKey = postponed?.isHidden && routing && !search ? { since: 0 } : {};

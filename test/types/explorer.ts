@@ -56,7 +56,7 @@ expectTypeOf({
   answer: 'answer',
   remind: WORDS,
   'plan-prompts': WORDS,
-  'give-up-renewal': 'wait',
+  'note-renewal-attempt': 'wait',
   'end-edit-renewal': 'wait',
   'make-dormant': WORDS,
   'stop-loop': WORDS,

@@ -234,7 +234,7 @@ export type ApprovalCommand =
       readonly away: NonNullable<Staffing['away']>;
     }
   /** Records why a renewal didn't start. Without `because`, it clears a temporary reason, such as an archived page. */
-  | { readonly type: 'give-up-renewal'; readonly because?: RenewalFault }
+  | { readonly type: 'note-renewal-attempt'; readonly because?: RenewalFault }
   /** The renewal that was planned for `renewAt` has started or isn't needed, unless `because` says why it failed. */
   | { readonly type: 'end-edit-renewal'; readonly renewAt?: Instant; readonly because?: EditRenewalFault }
   /** Ends the turns about edits and lost access, because the definition was archived. */

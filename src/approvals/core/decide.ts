@@ -11,7 +11,7 @@ import { moveDueDate } from './commands/move-due-date';
 import { observe } from './commands/observe';
 import { answerQuestion, askQuestion, endClearedQuestions } from './commands/questions';
 import { removeApprover } from './commands/remove-approver';
-import { noteRenewalResult } from './commands/renewal';
+import { noteRenewalAttempt } from './commands/renewal';
 import { replace } from './commands/replace';
 import { planPrompts, resubmit } from './commands/resubmit';
 import { separateDuties } from './commands/separate-duties';
@@ -103,8 +103,8 @@ function dispatch(
       return adoptConditions(approval, command);
     case 'shelve':
       return shelve(approval, command, at);
-    case 'give-up-renewal':
-      return noteRenewalResult(approval, command, at);
+    case 'note-renewal-attempt':
+      return noteRenewalAttempt(approval, command, at);
     case 'end-edit-renewal':
       return endEditRenewal(approval, command, at);
     case 'make-dormant':

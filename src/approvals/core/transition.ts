@@ -207,11 +207,11 @@ export function closeStep(
 
   const { status, because, winner, by } = how;
   // A decision records which content it was about. A deadline makes no decision, so the step records that.
-  const basis = because === 'expiry' ? currentContent(approval).digest : undefined;
+  const cause = because === 'expiry' ? { because, basis: currentContent(approval).digest } : { because };
   const closer = (because === 'moderator' || because === 'admin') && by.type === 'account' ? by.accountId : undefined;
   const tied = because === 'escalation' ? undefined : tiedIn(step);
   const closed: ApprovalTransition = {
-    next: withStep(approval, index, { ...toClosedStep(step, how, at), basis }),
+    next: withStep(approval, index, toClosedStep(step, { status, winner, ...cause }, at)),
     events: [{ type: 'step.closed', step: index, status, because, winner, by: closer, tied }],
   };
   const advanced = andThen(closed, (current) =>

@@ -29,8 +29,8 @@ import { storedStep } from './step-schema';
  * flat, and its members are declared in groups that share a life cycle. `test/legal/approval-rules.ts` lists the
  * legal combinations. Only tests check them, so that no stored row is refused.
  *
- * Rows that are already stored must still parse, so a new member has to be optional. A `sequence` is the number of one
- * of the approval's events, and a digest is a hash of the subject's content. A read fetches the subject from Jira or
+ * A new member is required, and `store/upgrade.ts` fills it in for stored rows. A `sequence` is the number of one of
+ * the approval's events, and a digest is a hash of the subject's content. A read fetches the subject from Jira or
  * Confluence. `optionalLazy` builds a schema at its first use, to speed up cold starts.
  */
 

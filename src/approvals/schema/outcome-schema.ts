@@ -19,7 +19,7 @@ export const renewalFault = z.enum([
   /** The definition has changed, and the people chosen earlier no longer fit its steps. */
   'needs-people',
   /** A newer approval is already in force, so the requester is not notified. */
-  'succeeded',
+  'has-successor',
   /** The renewal starts when the subject leaves the archive, so the requester is not notified. */
   'page-archived',
   'work-item-archived',

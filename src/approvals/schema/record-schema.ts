@@ -291,8 +291,8 @@ export const approvalEvent = z.lazy(() =>
 export const approvalRecord = z.object({
   version: z.number(),
   data: z.object({
-    /** The format. `store/upgrade.ts` converts earlier ones when they are read. */
-    v: z.literal([1, 2, 3, 4, 5]),
+    /** The format in which the row was written. `store/upgrade.ts` converts an earlier one before it is parsed. */
+    v: z.literal([1, 2, 3, 4, 5, 6]),
     /** The number of the latest event. */
     sequence: z.number(),
     approval,
@@ -308,5 +308,4 @@ export const approvalRecord = z.object({
 });
 
 export type ApprovalEvent = DeepReadonly<z.output<typeof approvalEvent>>;
-export type ApprovalFormat = z.output<typeof approvalRecord>['data']['v'];
 export type StoredApproval = StoredRecord<Approval, ApprovalEvent, SlackCommand>;

@@ -215,15 +215,15 @@ const returned = {
  * need it to be `expiry`.
  */
 const closed = {
+  ...commonToSteps,
   openedAt: optionalInstant,
   closedAt: instant,
   clock: z.optional(clock),
   nextRequest,
-  /** The content's digest at the deadline, if the deadline decided the step. A step that it approved always has one. */
+  /** The content's digest at the deadline, if the deadline decided the step. */
   basis: optionalText,
   /** The winning option of a vote. */
   winner: z.optional(index),
-  /** Omitted if the step never ran, or if it was never recorded. A rejected step always has one. */
   because: z.optional(closedBecause),
   noConsent: z.optional(noConsent),
   /** Only with `not-reached`: the positions of the approvers who weren't. Missing if it was never recorded. */
@@ -232,13 +232,21 @@ const closed = {
   isConditionUnknown: optionalTrue,
 };
 
+const approved = { ...closed, status: z.literal('approved') };
+
 export const storedStep = z.discriminatedUnion('status', [
   z.object({ ...commonToSteps, status: z.literal('waiting') }),
   /** Reached, and waiting for the approver lookup. */
   z.object({ ...commonToSteps, status: z.literal('resolving'), reachedAt: instant }),
   z.object({ ...commonToSteps, ...running, status: z.literal('open') }),
   z.object({ ...commonToSteps, ...running, status: z.literal('returned'), ...returned }),
-  z.object({ ...commonToSteps, status: closedStatus, ...closed }),
+  z.object({ ...closed, status: z.enum(['skipped', 'left-out']) }),
+  z.object({ ...closed, status: z.enum(['rejected', 'expired']), because: closedBecause }),
+  z.discriminatedUnion('because', [
+    z.object({ ...approved, because: z.literal('expiry'), basis: anyText }),
+    /** Only in format 1 and earlier, `because` can be missing. The deadline may then have approved the step. */
+    z.object({ ...approved, because: z.optional(z.enum(['quorum', 'escalation', 'moderator', 'admin'])) }),
+  ]),
 ]);
 
 /** A step that is asked because Baton can't check this field of its condition. */

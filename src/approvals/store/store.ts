@@ -26,9 +26,9 @@ export const approvalCodec: Codec<Approval, ApprovalEvent, SlackCommand> = {
   entity: 'approval',
 
   parse(value) {
-    const { version, data } = readOrThrow(approvalRecord, value, 'stored approval');
-    const { v, approval: state, owed: outbox, ...rest } = data;
-    return upgrade({ ...rest, id: state.id, version, state, outbox }, v);
+    const { version, data } = readOrThrow(approvalRecord, upgrade(value), 'stored approval');
+    const { v: _format, approval: state, owed: outbox, ...rest } = data;
+    return { ...rest, id: state.id, version, state, outbox };
   },
 
   write(stored) {
@@ -41,7 +41,7 @@ export const approvalCodec: Codec<Approval, ApprovalEvent, SlackCommand> = {
       dueAt: Math.max(nextUpkeepAt(state) ?? NEVER, pausedUntil ?? 0),
       owedSince: oldestPendingAt(stored),
       ...listAttributesOf(state),
-      data: { v: 5, sequence, approval: state, owed: outbox, submitted, pausedUntil, commands },
+      data: { v: 6, sequence, approval: state, owed: outbox, submitted, pausedUntil, commands },
     };
   },
 

@@ -1,41 +1,55 @@
-import type { Approval, Approver, ClosedStep, Step } from '../core/model';
-import type { ApprovalClick } from '../core/person-command';
-import { hasObjection } from '../core/verdict/verdict';
-import type { ApprovalFormat, StoredApproval } from '../schema/record-schema';
+import { asRecord } from '../../base/shared/parse';
+import {
+  type EarlierApproval,
+  type EarlierApprover,
+  type EarlierRecord,
+  type EarlierStep,
+  earlierRecord,
+} from './earlier-record';
+
+/** Each function converts from the format before its own. Formats 4 and 5 only added members. */
+const CONVERSIONS = [
+  { format: 2, convert: toFormat2 },
+  { format: 3, convert: toFormat3 },
+  { format: 6, convert: toFormat6 },
+] as const;
 
 /**
- * Converts a record to the current format, one format at a time. This runs on every read, and the next write stores
- * the result. The schema has already dropped the members that nothing reads.
+ * Converts a stored row to the present format, before `approvalRecord` parses it. This runs on every read, and the next
+ * write stores the result. A row that is present, newer, or damaged is returned as it is.
  */
-export function upgrade(stored: StoredApproval, format: ApprovalFormat): StoredApproval {
-  const inFormat2 = format < 2 ? toFormat2(stored) : stored;
-  return format < 3 ? toFormat3(inFormat2) : inFormat2;
+export function upgrade(row: unknown): unknown {
+  const { data } = asRecord(row);
+  const due = CONVERSIONS.filter(({ format }) => format > Number(asRecord(data).v));
+  const earlier = due.length === 0 ? undefined : earlierRecord.safeParse(data).data;
+  if (earlier === undefined) return row;
+  return { ...asRecord(row), data: due.reduce((record, { convert }) => convert(record), earlier) };
 }
 
 /**
  * Format 1 applied a click first and checked it later, in the relay or once the subject was readable again. This turns
  * unchecked clicks in open steps into submissions, and keeps all other decisions.
  */
-function toFormat2(stored: StoredApproval): StoredApproval {
-  const { state, outbox } = stored;
-  const found = state.steps.flatMap((step, index) =>
-    step.status === 'open' ? step.approvers.flatMap((approver) => uncheckedClick(stored, approver, index) ?? []) : [],
+function toFormat2(record: EarlierRecord): EarlierRecord {
+  const { approval, owed } = record;
+  const found = approval.steps.flatMap((step, index) =>
+    step.status === 'open' ? step.approvers.flatMap((approver) => uncheckedClick(record, approver, index) ?? []) : [],
   );
-  if (found.length === 0) return stored;
+  if (found.length === 0) return record;
 
   const unchecked = new Map(
     found.sort((first, second) => first.sequence - second.sequence).map(({ sequence, click }) => [sequence, click]),
   );
-  const withoutUncheckedDecision = (approver: Approver): Approver =>
+  const withoutUncheckedDecision = (approver: EarlierApprover): EarlierApprover =>
     unchecked.has(approver.decision?.sequence ?? 0) ? { ...approver, decision: undefined } : approver;
   return {
-    ...stored,
-    state: {
-      ...state,
-      steps: state.steps.map((step): Step => ({ ...step, approvers: step.approvers.map(withoutUncheckedDecision) })),
+    ...record,
+    approval: {
+      ...approval,
+      steps: approval.steps.map((step) => ({ ...step, approvers: step.approvers.map(withoutUncheckedDecision) })),
     },
     submitted: [...unchecked.values()],
-    outbox: outbox.map((entry) => {
+    owed: owed.map((entry) => {
       const click = unchecked.get(entry.sequence);
       return click === undefined
         ? entry
@@ -44,20 +58,16 @@ function toFormat2(stored: StoredApproval): StoredApproval {
   };
 }
 
-function uncheckedClick(
-  { state, outbox }: StoredApproval,
-  { id, decision }: Approver,
-  step: number,
-): { sequence: number; click: ApprovalClick } | undefined {
+function uncheckedClick({ approval, owed }: EarlierRecord, { id, decision }: EarlierApprover, step: number) {
   if (decision?.via !== 'slack') return undefined;
   const { sequence, at, kind, options, basis: seen, by = id } = decision;
-  const unrelayed = outbox.find((entry) => entry.sequence === sequence);
-  const wasSubjectReadable = at < (state.unreadable?.since ?? Number.POSITIVE_INFINITY);
+  const unrelayed = owed.find((entry) => entry.sequence === sequence);
+  const wasSubjectReadable = at < (approval.unreadable?.since ?? Number.POSITIVE_INFINITY);
   const wasChecked = unrelayed === undefined && wasSubjectReadable;
   if (wasChecked) return undefined;
 
   const comment = unrelayed?.event.type === 'decision.made' ? unrelayed.event.comment : undefined;
-  const command = { type: 'decide', by, kind, via: 'slack', step, seen, comment, options } as const;
+  const command = { type: 'decide', by, kind, via: 'slack', step, seen, comment, options };
   const clickId = `unchecked:${sequence}`;
   return {
     sequence,
@@ -66,46 +76,61 @@ function uncheckedClick(
 }
 
 /** Format 2 gained members over time, so any of its records may have them or not. This fills in the missing ones. */
-function toFormat3(stored: StoredApproval): StoredApproval {
-  const { state } = stored;
-  return {
-    ...stored,
-    state: {
-      ...state,
-      subjectArchive: state.subjectArchive ?? archiveOfClosedPage(state),
-      editNews: state.editNews ?? lastReportedEdit(stored),
-      steps: state.steps.map((step) => withClosingFacts(step, state)),
-    },
-  };
+function toFormat3(record: EarlierRecord): EarlierRecord {
+  const { approval } = record;
+  const { subjectArchive = archiveOfClosedPage(approval), editNews = lastReportedEdit(record) } = approval;
+  return { ...record, approval: { ...approval, subjectArchive, editNews } };
 }
 
 /** A page could be closed in no other way than by archiving it. */
-const archiveOfClosedPage = ({ subject, subjectClosedAt }: Approval): Approval['subjectArchive'] =>
+const archiveOfClosedPage = ({ subject, subjectClosedAt }: EarlierApproval): 'page' | undefined =>
   subject.kind === 'page' && subjectClosedAt !== undefined ? 'page' : undefined;
 
 const UNKNOWN_SEQUENCE = 0;
 
 /** Every edit was reported. One whose event is still in the outbox has yet to get its notices. */
-function lastReportedEdit({ state: { changed }, outbox }: StoredApproval): Approval['editNews'] {
-  const unrelayed = outbox.findLast(
-    ({ event }) => event.type === 'content.changed' && event.meaning !== 'mark' && event.changes.length > 0,
+function lastReportedEdit({ approval: { changed }, owed }: EarlierRecord): object | undefined {
+  const unrelayed = owed.findLast(
+    ({ event: { type, meaning, changes = [] } }) =>
+      type === 'content.changed' && meaning !== 'mark' && changes.length > 0,
   );
   if (unrelayed !== undefined) return { at: unrelayed.at, sequence: unrelayed.sequence };
   return changed && { at: changed.at, sequence: UNKNOWN_SEQUENCE };
 }
 
-function withClosingFacts(step: Step, approval: Approval): Step {
-  if (step.status === 'rejected' && step.because === undefined) {
-    const isByPeople = step.winner !== undefined || hasObjection(step);
-    return { ...step, because: isByPeople ? 'quorum' : 'expiry' };
-  }
-  if (step.status === 'approved' && step.because === 'expiry' && step.basis === undefined)
-    return { ...step, basis: digestAtClose(step, approval) };
-  return step;
+/** Formats 3 to 5 rewrote older records without every member, so any of their records may lack what this fills in. */
+function toFormat6(record: EarlierRecord): EarlierRecord {
+  const conversions = [withClosingFacts, withHasSuccessor];
+  return { ...record, approval: conversions.reduce((approval, convert) => convert(approval), record.approval) };
+}
+
+function withClosingFacts(approval: EarlierApproval): EarlierApproval {
+  const steps = approval.steps.map((step) => {
+    const { status, because, basis } = step;
+    if (status === 'expired' && because === undefined) return { ...step, because: 'expiry' };
+    if (status === 'rejected' && because === undefined)
+      return { ...step, because: isRejectedByPeople(step) ? 'quorum' : 'expiry' };
+    if (status === 'approved' && because === 'expiry' && basis === undefined)
+      return { ...step, basis: digestAtClose(step, approval) };
+    return step;
+  });
+  return { ...approval, steps };
+}
+
+/** Whether an option won, or anyone's last decision was an objection, even one that a new round has cleared. */
+function isRejectedByPeople({ winner, vote, approvers }: EarlierStep): boolean {
+  const hasObjected = ({ decision, hasObjected: hadObjected }: EarlierApprover): boolean => {
+    if (decision === undefined) return hadObjected === true;
+    if (decision.kind !== 'vote') return decision.kind === 'reject' || decision.kind === 'request-changes';
+    return (
+      vote?.options.some(({ rejects }, option) => rejects && (decision.options?.includes(option) ?? true)) ?? false
+    );
+  };
+  return winner !== undefined || approvers.some(hasObjected);
 }
 
 /** The record has only the first and the latest content. Any content in between shows only in the decisions. */
-function digestAtClose({ closedAt }: ClosedStep, { basis, changed, steps }: Approval): string {
+function digestAtClose({ closedAt = 0 }: EarlierStep, { basis, changed, steps }: EarlierApproval): string {
   if (changed === undefined) return basis.digest;
   if (changed.at <= closedAt) return changed.digest;
   const [lastDecision] = steps
@@ -113,4 +138,12 @@ function digestAtClose({ closedAt }: ClosedStep, { basis, changed, steps }: Appr
     .filter((decision) => decision.at <= closedAt && decision.basis !== changed.digest)
     .sort((one, other) => other.sequence - one.sequence);
   return lastDecision?.basis ?? basis.digest;
+}
+
+/** The obstacle `has-successor` was called `succeeded`. */
+function withHasSuccessor(approval: EarlierApproval): EarlierApproval {
+  const { notRenewed, edited } = approval;
+  const renamed = notRenewed === 'succeeded' ? { ...approval, notRenewed: 'has-successor' } : approval;
+  if (edited?.notRenewed?.because !== 'succeeded') return renamed;
+  return { ...renamed, edited: { ...edited, notRenewed: { ...edited.notRenewed, because: 'has-successor' } } };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { approvalView, redactIfOutside } from '../../../src/approvals/notify/hidden';
 import { waitingView } from '../../../src/approvals/notify/inbox';
-import { approvalRecord } from '../../../src/approvals/schema/record-schema';
+import { approvalCodec } from '../../../src/approvals/store/store';
 import { assignmentView } from '../../../src/assignments/core/view';
 import { assignmentRecord } from '../../../src/assignments/schema/record-schema';
 import { toExternalId } from '../../../src/base/shared/brand';
@@ -12,7 +12,7 @@ import { readLines } from '../../stored/fixtures';
 const lines = ['busy', 'notices', 'running', 'upgrade', 'waiting'].flatMap((name) => readLines(`${name}.jsonl`));
 const rowsOf = (entity: string) =>
   lines.flatMap((line) => ('entity' in line && line.entity === entity ? [line.value] : []));
-const approvals = rowsOf('approval').map((row) => approvalRecord.parse(row).data.approval);
+const approvals = rowsOf('approval').map((row) => approvalCodec.parse(row).state);
 const assignments = rowsOf('assignment').map((row) => assignmentRecord.parse(row).data.assignment);
 
 describe.each(['no', 'unknown'] as const)('stored records, if access is "%s"', (access) => {

@@ -595,7 +595,7 @@ describe('a renewal', () => {
     await engine.relay(id);
 
     expect(engine.all()).toEqual([id, newer]);
-    expect((await engine.load(id)).state).toMatchObject({ validity: 'renewing', notRenewed: 'succeeded' });
+    expect((await engine.load(id)).state).toMatchObject({ validity: 'renewing', notRenewed: 'has-successor' });
   });
 
   it('is started when the old approval lapses if the newer one was canceled', async () => {

@@ -126,7 +126,7 @@ function askerOf(command: ApprovalCommand): CommandCaller | undefined {
     case 'plan-prompts':
     case 'staff':
     case 'observe':
-    case 'give-up-renewal':
+    case 'note-renewal-attempt':
     case 'end-edit-renewal':
     case 'make-dormant':
     case 'stop-loop':
@@ -188,7 +188,7 @@ function isOffered(may: AllowedActionsView, command: ApprovalCommand): boolean {
     case 'plan-prompts':
     case 'staff':
     case 'observe':
-    case 'give-up-renewal':
+    case 'note-renewal-attempt':
     case 'end-edit-renewal':
     case 'make-dormant':
     case 'stop-loop':

@@ -286,7 +286,7 @@ export function createWorld(played: Played, core: Core) {
     if (settled === undefined) return false;
     play.approvals = play.approvals.toSpliced(n, 1, settled.stored);
     for (const { step, who } of settled.asked) play.asked.push({ n, step, who });
-    if (settled.renews) apply(play, n, { type: 'give-up-renewal', because: renew(play, settled.stored) });
+    if (settled.renews) apply(play, n, { type: 'note-renewal-attempt', because: renew(play, settled.stored) });
     return true;
   }
 
@@ -301,7 +301,7 @@ export function createWorld(played: Played, core: Core) {
   function renew(play: Play, { state, site }: Stored): RenewalFault | undefined {
     const all = statesOf(play);
     if (!needsRenewal(state, all, idAt(all.length)))
-      return successorsOf(state, all).length > 0 ? 'succeeded' : undefined;
+      return successorsOf(state, all).length > 0 ? 'has-successor' : undefined;
     const carried = renewalOf(state, site.definition, site.read(play).state, play.at);
     const { runBy } = state;
     if (carried.ok) begin(play, site, { ...carried.value, ...renewedByValidity(state), runBy, automatic: true });

@@ -175,7 +175,7 @@ function closedTurnOf(scene: Scene): Turn | undefined {
   const { type } = entry.event;
   const { notRenewed } = each.kept.approval;
   if (type === 'approval.closed' && isFailedEdit(each, entry.event)) return revisionTurnOf(scene);
-  if (/succeeded|page-archived/.test(notRenewed ?? '')) return undefined;
+  if (/has-successor|page-archived/.test(notRenewed ?? '')) return undefined;
   // People hear of a renewal only if it couldn't start.
   const isAboutValidity = type === 'approval.lapsed' || (type === 'approval.renewing' && notRenewed !== undefined);
   if (!isAboutValidity || wasRenewed(scene) || wasOverruled(scene)) return undefined;

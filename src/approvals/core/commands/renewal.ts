@@ -30,16 +30,16 @@ export function renewOrLapse(approval: ClosedApproval, at: Instant): ApprovalTra
 }
 
 /** Records why the renewal did not start. Without `because`, it clears the obstacle of an earlier attempt. */
-export function noteRenewalResult(
+export function noteRenewalAttempt(
   approval: Approval,
-  { because }: Extract<ApprovalCommand, { type: 'give-up-renewal' }>,
+  { because }: Extract<ApprovalCommand, { type: 'note-renewal-attempt' }>,
   at: Instant,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   if (approval.status === 'pending') return err('not-closed');
   const { notRenewed, archiveCheckAt: formerCheckAt, ...rest } = approval;
   const wasReported = isReportedObstacle(notRenewed);
   // A person has done what the notice asked for, so it keeps the reason that it gave.
-  const isRequestedByHand = wasReported && because === 'succeeded';
+  const isRequestedByHand = wasReported && because === 'has-successor';
   if (notRenewed === because || isRequestedByHand) return err('unchanged');
   const archiveCheckAt = because === 'work-item-archived' ? at + DAY_MS : undefined;
   const next = because === undefined ? rest : { ...rest, notRenewed: because, archiveCheckAt };

@@ -152,9 +152,8 @@ function expire(
   // A deadline that approves or rejects moves the approval on as a decision would. An expiry ends the whole approval.
   if (ending.status !== 'expired') return closeStep(approval, index, { ...ending, by: SYSTEM }, at);
 
-  const { noConsent } = ending;
-  const unreached = noConsent === 'not-reached' ? unreachedIn(step, reached) : undefined;
-  const withExpiredStep = withStep(approval, index, { ...toClosedStep(step, ending, at), noConsent, unreached });
+  const unreached = ending.noConsent === 'not-reached' ? unreachedIn(step, reached) : undefined;
+  const withExpiredStep = withStep(approval, index, { ...toClosedStep(step, ending, at), unreached });
   const expired = closeApproval(withExpiredStep, { outcome: 'expired', by: SYSTEM }, at);
   const stepClosed: ApprovalEvent = { type: 'step.closed', step: index, ...ending };
   return { next: expired.next, events: [stepClosed, ...expired.events] };

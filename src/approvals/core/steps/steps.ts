@@ -5,10 +5,10 @@ import type {
   Approval,
   Approver,
   ClosedStep,
-  ClosedStepStatus,
   DeadlockReason,
   Decision,
   ExcludedPerson,
+  NoConsentReason,
   OpenStep,
   ReturnedStep,
   Step,
@@ -209,22 +209,15 @@ export const toOpenStep = (step: StepTerms, at: Instant): OpenStep => ({
   staffedAt: LOOKUP_DUE,
 });
 
+type StepEnding =
+  | { status: 'approved' | 'rejected'; because: Exclude<StepCloseReason, 'expiry'>; winner?: number }
+  | { status: 'approved' | 'rejected'; because: 'expiry'; winner?: number; basis: string }
+  | { status: 'expired'; because: 'expiry'; noConsent?: NoConsentReason };
+
 /** Keeps `clock` and `nextRequest`, with which the step resumes after an undo. */
-export function toClosedStep(
-  step: OpenStep | ReturnedStep,
-  ending: { status: ClosedStepStatus; because: StepCloseReason; winner?: number | undefined },
-  at: Instant,
-): ClosedStep {
-  return {
-    ...termsOf(step),
-    status: ending.status,
-    openedAt: step.openedAt,
-    closedAt: at,
-    because: ending.because,
-    clock: step.clock,
-    nextRequest: step.nextRequest,
-    winner: ending.winner,
-  };
+export function toClosedStep(step: OpenStep | ReturnedStep, ending: StepEnding, at: Instant): ClosedStep {
+  const { openedAt, clock, nextRequest } = step;
+  return { ...termsOf(step), ...ending, openedAt, closedAt: at, clock, nextRequest };
 }
 
 /**

@@ -34,8 +34,8 @@ export const RENEWAL_OBSTACLES: Record<EditRenewalFault, ObstacleRule> = {
   'page-archived': { isReported: false, retry: 'at-lapse' },
   'work-item-archived': { isReported: false, retry: 'at-lapse' },
   'space-archived': { isReported: false, retry: 'at-lapse' },
-  // This means "has a successor", and that newer approval may be cancelled.
-  succeeded: { isReported: false, retry: 'at-lapse' },
+  // The newer approval may be cancelled.
+  'has-successor': { isReported: false, retry: 'at-lapse' },
 
   // The rest only stop a renewal after an edit. People have been asked to request approval, so Baton leaves it to them,
   // unless no editor could be asked.

@@ -50,7 +50,7 @@ export const NOT_RENEWED: Record<EditRenewalFault, string> = {
   'outside-space': 'the definition belonged to another space',
   'owner-without-access': 'Baton couldn’t confirm that the definition’s owner had access',
   'external-not-allowed': 'the definition named external approvers, which weren’t allowed',
-  succeeded: 'a newer one already counted',
+  'has-successor': 'a newer one already counted',
   'page-archived': 'the page was archived',
   'work-item-archived': 'the work item was archived',
   'space-archived': 'the space was archived',
