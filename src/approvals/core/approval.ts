@@ -31,7 +31,7 @@ type Content = { readonly digest: string; readonly formerDigest?: string; readon
  */
 export const currentContent = ({ basis, changed }: Pick<Approval, 'basis' | 'changed'>): Content => changed ?? basis;
 
-/** The fingerprint of that content. If `changed.content` was never recorded, this is the one of the basis. */
+/** The fingerprint of that content. Only in format 2 and earlier, `changed` can lack it, and the basis stands in. */
 export const currentFingerprint = ({ basis, changed }: Approval): Fingerprint => changed?.content ?? basis;
 
 /**
@@ -73,8 +73,8 @@ export const awaitsRestore = (approval: Approval): boolean =>
   approval.status === 'cancelled' && approval.cancelled === 'subject-deleted' && !approval.subjectRestored;
 
 /**
- * Whether the subject was deleted after the outcome, and Baton hasn't seen it since. An approved approval that says
- * `subjectDeleted` but isn't dormant has its subject back.
+ * Whether the subject was deleted after the outcome, and Baton hasn't seen it since. Only in format 2 and earlier, an
+ * approved approval can still say `subjectDeleted` after a restoration, but isn't dormant then.
  */
 export const isSubjectGone = ({ subjectDeleted, status, isDormant }: Approval): boolean =>
   subjectDeleted === true && (status !== 'approved' || isDormant === true);

@@ -47,7 +47,7 @@ export type SubjectReading = {
   readonly startObstacle?: StartObstacle;
   /** For each step, the key of the address in its field. Only if the approval has outsiders. */
   readonly addressKeys?: readonly string[];
-  /** The current definition's steps, for an approval whose left-out steps lack their conditions. */
+  /** Only in format 1 and earlier: the current definition's steps, for left-out steps that lack their conditions. */
   readonly definedSteps?: readonly StepDefinition[];
   /** The definition's tables, if one of their fields has a value for which no one is asked yet. */
   readonly tables?: readonly FoundTable[];

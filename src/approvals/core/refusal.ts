@@ -42,7 +42,7 @@ export const REFUSALS = [
   'one-option-only',
   'nothing-to-withdraw',
   'too-late-to-withdraw',
-  /** No command is refused with this, but the audit log can have it. */
+  /** Only in format 2 and earlier, and in the audit entries of that time. */
   'started-anew',
   'not-the-requester',
   /** Editors would count as requesters, and they are a step's only approvers. */

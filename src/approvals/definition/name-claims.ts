@@ -65,8 +65,8 @@ export function createNameClaims({ store, find, list: queryByState }: Deps) {
   async function isTaken(claimant: Claimant, claims: Claims): Promise<boolean> {
     const { id, name, space } = claimant;
     const belongsToSpace = space !== undefined;
-    // A new name must not even look like another one. An unchanged name is compared only in its folded form, because a
-    // saved definition that has a lookalike must stay editable.
+    // A new name must not even look like another one. An unchanged name is compared only in its folded form.
+    // Only in format 1 and earlier of definitions, one can have a lookalike, and must stay editable.
     const keepsName = (await list('active')).some((active) => active.id === id && active.name === name);
     const buildForms = async (text: string): Promise<readonly string[]> =>
       keepsName ? [foldName(text)] : buildNameForms(text);
@@ -114,7 +114,10 @@ export function createNameClaims({ store, find, list: queryByState }: Deps) {
   return {
     isTaken: async (claimant: Claimant): Promise<boolean> => isTaken(claimant, await loadClaims(claimant.name)),
 
-    /** Claims a definition's present name before a rename, in case it has no claims yet. */
+    /**
+     * Claims a definition's present name before a rename. Only in format 1 and earlier of definitions, one can lack
+     * claims.
+     */
     async reserve({ id, name }: Definition): Promise<void> {
       await retryOnConflict(`name of ${id}`, async () => {
         const notYetHeld = (await loadClaims(name)).filter(({ data }) => data.holder !== id);

@@ -33,7 +33,7 @@ const entrySchema = z.object({
   id: z.pipe(z.string(), z.transform(toDefinitionId)),
   scope: definitionParts.scope,
   fields,
-  /** Omitted if the condition is long, or until the list is completed. */
+  /** Omitted if the condition is long. Only in format 1 and earlier of the list, a short one can be missing too. */
   startWhen: z.optional(condition),
   /** The fields that decide whether any step applies. Omitted if they are many, or unknown. */
   stepFields: fields,
@@ -48,7 +48,8 @@ const listSchema = z.object({
 
 /**
  * The scopes and fields of all automatic definitions together. Every product event reads this row. `coversSteps` says
- * that `fields` includes those of the steps' conditions. A summary without it is rebuilt.
+ * that `fields` includes those of the steps' conditions. Only in format 1 and earlier of the summary, it can be
+ * missing, and then the summary is rebuilt.
  */
 const summary = defineDocument({
   entity: 'subject',
@@ -99,8 +100,8 @@ export function createScopeLists({
   }
 
   /**
-   * Also completes a list whose entries lack their conditions or fields. If the commit fails, a concurrent write has
-   * stored a newer summary.
+   * Only in format 1 and earlier of the list, entries can lack their conditions or fields, which this completes. If the
+   * commit fails, a concurrent write has stored a newer summary.
    */
   async function createSummary(): Promise<Summary> {
     const { version, entries: stored } = await load('automatic');

@@ -44,8 +44,8 @@ export function cancelInDeletedProject(deps: Deps, progress: Progress): Promise<
 }
 
 /**
- * Looks through all pending approvals, because the index of a space leaves out trials, and approvals that the backfill
- * hasn't listed.
+ * Looks through all pending approvals, because the index of a space leaves out trials. Only in format 2 and earlier, it
+ * also lacks approvals until the backfill has listed them.
  */
 async function findPortion(store: Store, progress: Progress): Promise<Portion> {
   const found: Approval[] = [];

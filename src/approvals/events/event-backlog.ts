@@ -47,7 +47,7 @@ export const backlogRefsOf = (event: KnownSubjectEvent): readonly StoreRef[] =>
   event.type === 'project-deleted' ? [PACE_REF] : [PACE_REF, waitingRef(event.subject)];
 
 const pace = z.object({ minute: z.number(), slot: z.optional(z.number()), count: z.number() });
-/** Rows that each hold a single event. They are read and deleted, but never written. */
+/** Only in format 1 and earlier of the backlog: rows that each hold a single event. They are read and deleted. */
 const EARLIER_ROWS = { entity: 'subject', index: 'by-key', prefix: 'event:', limit: EVENTS_PER_RUN } as const;
 const earlierRow = z.object({ data: z.object({ v: z.literal(1), event: subjectTask.schema }) });
 
@@ -165,8 +165,8 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
     },
 
     /**
-     * Runs the task for a postponed event. The row may lack the event if storing it failed. A deleted project has no
-     * row, so only its task remembers it.
+     * Runs the task for a postponed event. The row may lack the event if storing it failed.
+     * Only in format 1 and earlier of the backlog, a deleted project was queued this way too, without a row.
      */
     async runPostponed(event: KnownSubjectEvent): Promise<void> {
       const row = event.type === 'project-deleted' ? undefined : await waitingRows.load(event.subject);

@@ -36,7 +36,7 @@ const schema = z.object({
   left: z.array(z.string()),
   started: z.number(),
   skipped: z.number(),
-  /** Lacks the pages that were skipped in format 1. */
+  /** Only in format 1 and earlier of runs, skipped pages weren't listed. */
   skippedPages: z.optional(z.array(z.object({ id: z.string(), reason: skipReason }))),
   /** When the next portion is due. After the end, it stays set until the admin's notification is stored. */
   nextAt: z.optional(z.number()),

@@ -65,7 +65,7 @@ function eventDetailsOf(approval: Approval, event: ApprovalEvent, sequence: numb
   if (event.type === 'approval.closed')
     return { before: 'pending', after: isTrial(approval) ? 'tested' : event.outcome };
   if (event.type !== 'decision.made') return {};
-  // An entry can lack the version, but the record has it for a decision that still stands.
+  // Only in format 1 and earlier, the event can lack the page version, which a standing decision has.
   const standing = approval.steps[event.step]?.approvers.find(
     ({ decision }) => decision?.sequence === sequence,
   )?.decision;

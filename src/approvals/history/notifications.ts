@@ -60,8 +60,8 @@ function topicOf(row: DescribedRow, approval: Approval | undefined): string | un
 }
 
 /**
- * Derives the exact reason from the approval, because a row that says `no-longer-asked` may mean that the recipient was
- * excluded.
+ * Only in format 1 and earlier of notifications, `no-longer-asked` can mean that the recipient was excluded. This
+ * derives the exact reason from the approval.
  */
 function exactReason({ progress, step, recipient }: DescribedRow, approval: Approval): string | undefined {
   const isVague = progress?.status === 'suppressed' && progress.reason === 'no-longer-asked';

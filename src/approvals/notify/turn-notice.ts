@@ -63,7 +63,7 @@ export function passedOn(
 /** The turn that a forwarded notice stands for, as long as that is its reader's. */
 export function passedTurnOf(approval: Approval, task: TurnTask, notice: Notice): ApprovalTurn | undefined {
   const { recipient: who } = notice;
-  // A notice that was forwarded without a recorded check holds until the first one.
+  // Only in format 2 and earlier: a notice that was forwarded without a recorded check holds until the first one.
   const assumed: readonly ApprovalTurn[] =
     who === undefined || approval.requesterCheck?.people !== undefined
       ? []

@@ -100,7 +100,7 @@ export function createNamedPeople(deps: Deps) {
     return { named, problem: hasSeat ? undefined : await checkAccess(approval, step, named.id) };
   }
 
-  /** Looks for the address's account in the subject's approvals, which may hold the only copy. */
+  /** Only in format 2 and earlier, the subject's approvals can hold the sole copy of an address's account. */
   async function loadEarlierOwner(key: string, approval: Approval): Promise<PersonId | undefined> {
     const otherApprovals = (await loadApprovals(approval.subject)).map(({ state }) => state).toReversed();
     return [approval, ...otherApprovals].flatMap(matchesIn).find((match) => match.key === key && !isExternal(match.id))
@@ -108,8 +108,8 @@ export function createNamedPeople(deps: Deps) {
   }
 
   /**
-   * Before a step names someone else, saves whose account its old address was. The step may hold the only copy, and
-   * without it, the address of a deactivated person could come back as an external approver.
+   * Before a step names someone else, saves whose account its old address was. Only in format 2 and earlier, the step
+   * can hold the sole copy. Without it, the address of a deactivated person could come back as an external approver.
    */
   async function savePreviousAddressOwner({ named }: Step, next: Step['named']): Promise<void> {
     if (named === undefined || named.key === next?.key || isExternal(named.id) || isFormer(named.id)) return;

@@ -60,7 +60,7 @@ export async function buildSubjectReading(
   };
   const reading = await addEditFacts(deps, approval, compared);
   if (!lacksConditions(approval)) return reading;
-  // Left-out steps that lack their conditions take them from the definition.
+  // Only in format 1 and earlier: left-out steps lack their conditions, and take them from the definition.
   return { ...reading, definedSteps: (await definitions.load(approval.definition.id))?.steps ?? [] };
 }
 

@@ -180,7 +180,7 @@ const forMessages = {
   undoEndedAt: optionalInstant,
   /** The sequence at which an undo last reopened the approval. The outcomes before it were undone. */
   reopenedIn: optionalNumber,
-  /** Who undid their decision then. Missing if it was never recorded. */
+  /** Who undid their decision then. Only in format 2 and earlier, `reopenedIn` can come without it. */
   reopenedBy: z.optional(person),
 };
 
@@ -208,7 +208,7 @@ const commonToApprovals = {
   ...turnObstacles,
   ...quoteSources,
   ...forMessages,
-  /** Nothing writes this. It is read to tell whose an address was before. */
+  /** Only in format 2 and earlier: whose an address was before. */
   addressOwners,
   /** Notes for the lists of approvals. No decision depends on them. */
   listing,

@@ -52,7 +52,7 @@ const departure = optionalLazy(() =>
     reason: z.enum(['reassigned', 'no-longer-named', 'inactive', 'removed']),
     at: instant,
     to: z.optional(person),
-    /** Set if the step has kept no seat for this approver, who had edited the page. No command sets it. */
+    /** Only in format 2 and earlier: the step has kept no seat for this approver, who had edited the page. */
     withSeat: optionalTrue,
   }),
 );
@@ -72,7 +72,7 @@ const currentRound = {
   decision: z.optional(decision),
   /** Set to `round` if Baton had to refuse a rejection or a request for changes made for this approver. */
   objectedIn: optionalNumber,
-  /** When that was. `by` is the delegate who tried. Missing if it was never recorded. */
+  /** When that was. `by` is the delegate who tried. Only in format 2 and earlier, `objectedIn` can come without it. */
   attempt: optionalLazy(() => z.object({ at: instant, by: z.optional(person) })),
 };
 

@@ -30,7 +30,7 @@ export const fieldValues = z.lazy(() =>
       /** The value as it is displayed, with one line per entry of a list. Long values are truncated. */
       text: anyText,
       ids: z.optional(z.array(anyText)),
-      /** A rich text without it is spelled in another way. See `fields/legacy-values.ts`. */
+      /** Only in format 2 and earlier, a rich text can lack it. See `fields/legacy-values.ts`. */
       isRichText: z.optional(z.boolean()),
       /** Checksums of the email addresses that were erased from `text`. */
       erased: z.optional(z.array(anyText)),
@@ -39,8 +39,8 @@ export const fieldValues = z.lazy(() =>
 );
 
 /**
- * Each baseline is earlier content of the subject, with the differences between it and the present content. It can be
- * missing until the content changes.
+ * Each baseline is earlier content of the subject, with the differences between it and the present content. An approval
+ * by rule has none. Only in format 2 and earlier, others can lack them until the content changes.
  */
 export const baselines = optionalLazy(() => z.array(z.lazy(baseline)));
 

@@ -18,7 +18,7 @@ const texts = z.array(anyText);
 const fields = optionalLazy(() =>
   z.object({
     atStart: fieldValues,
-    /** For a record created without fields, the first sequence whose messages show the fields. */
+    /** Only in format 2 and earlier, if `fields` came late: the first sequence whose messages show the fields. */
     shownFrom: optionalNumber,
     /** Set while the values differ from the initial ones. `sequence` identifies the latest change. */
     changed: z.optional(z.object({ sequence: anyNumber, values: fieldValues })),
@@ -30,7 +30,7 @@ const fields = optionalLazy(() =>
     revisionAtClose: optionalNumber,
     /**
      * The left-out steps, and the empty fields that they are left out for. Each read sets it while the approval is
-     * pending, so only one that closed without such a read has left-out steps without it.
+     * pending. Only in format 2 and earlier, a closed approval can have left-out steps without it.
      */
     leftOut: z.optional(z.array(z.object({ step: index, emptyParts: texts }))),
     /** The facts that stay frozen once the approval is approved. */
@@ -47,7 +47,10 @@ const fields = optionalLazy(() =>
 export const comparedContent = {
   /** The content that the approvers are asked about. */
   basis: fingerprint,
-  /** The differences from `basis` that Baton has seen. `digest` identifies the latest content. */
+  /**
+   * The differences from `basis` that Baton has seen. `digest` identifies the latest content.
+   * Only in format 2 and earlier, `content` can be missing.
+   */
   changed: optionalLazy(() =>
     z.object({
       at: instant,
@@ -57,7 +60,10 @@ export const comparedContent = {
       content: z.optional(fingerprint),
     }),
   ),
-  /** The changes that caused the approvers to be asked again, and the digest and page version before them. */
+  /**
+   * The changes that caused the approvers to be asked again, and the digest and page version before them.
+   * Only in format 2 and earlier, `from` can be missing.
+   */
   askedAgain: z.optional(
     z.object({ at: instant, changes: z.array(change), from: optionalText, fromVersion: optionalNumber }),
   ),

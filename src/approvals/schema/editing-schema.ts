@@ -51,9 +51,10 @@ export const pageEditors = {
    */
   editors: optionalLazy(() => z.array(z.object(editor))),
   /**
-   * If the page was never approved, who wrote the version that its series first requested. It can also have the editors
-   * of the earlier requests. Set at the start, and only if a step excludes editors. If the approved content is
-   * requested again, and the latest version changed nothing, this has the author of the last one that did.
+   * If the page was never approved, who wrote the version that its series first requested.
+   * Only in format 2 and earlier, it can also have the editors of the earlier requests. Set at the start, and only if a
+   * step excludes editors. If the approved content is requested again, and the latest version changed nothing, this has
+   * the author of the last one that did.
    */
   earlierEditors: optionalLazy(() => z.array(account)),
   /**

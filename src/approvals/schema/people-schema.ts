@@ -40,8 +40,9 @@ export const checkedPeople = {
   /** The reporter at the last read while pending, or null for none. Only if the definition is for the portal. */
   reporter: z.optional(z.nullable(account)),
   /**
-   * Who wrote the subject: see `whom-to-ask/authors.ts`. Set at the start, if a step excludes the requester. It is one of the
-   * approval's terms: without it, steps spare neither authors nor the approvers of other steps.
+   * Who wrote the subject: see `whom-to-ask/authors.ts`. Set at the start, if a step excludes the requester.
+   * Only in format 2 and earlier, it can be missing then too, so that steps spare neither authors nor the approvers of
+   * other steps.
    */
   authors: optionalLazy(() => z.array(account)),
   /** `since` is when Baton first saw this person as the owner. */
@@ -54,7 +55,10 @@ export const checkedPeople = {
       at: instant,
       /** Set while an open approval can't go on, because its requester is deactivated. */
       goneSince: optionalInstant,
-      /** Each turn's people, up to the first who can act. `backAt` is when an obstacle was found to have ended. */
+      /**
+       * Each turn's people, up to the first who can act. `backAt` is when an obstacle was found to have ended.
+       * Only in format 2 and earlier, the list can be missing.
+       */
       people: z.optional(
         z.array(
           z.object({ id: account, obstacle: z.optional(z.enum(['inactive', 'no-access'])), backAt: optionalInstant }),

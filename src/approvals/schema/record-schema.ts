@@ -13,9 +13,7 @@ import { type SlackCommand, submission } from './submission-schema';
 
 /** An approval's events, and the record that stores them with the approval. */
 
-/**
- * Why a decision that had been applied was removed at its check. No command does that, but the audit log can have it.
- */
+/** Only in format 1 and earlier: why a decision that had been applied was removed at its check. */
 const revokedBecause = z.enum(['no-longer-named', 'inactive', 'no-access']);
 const onStep = { step: index };
 /** Identifies the moderator's turn that the event ends. */
@@ -43,7 +41,10 @@ export const approvalEvent = z.lazy(() =>
     z.object({ type: z.literal('approval.restarted'), by: account, reason: z.optional(z.string()) }),
     /** The step opens once its approvers are looked up. */
     z.object({ type: z.literal('step.reached'), ...onStep }),
-    /** `asked` is missing if it was never recorded, and after a lookup, whose `step.staffed` names the approvers. */
+    /**
+     * `asked` is missing after a lookup, whose `step.staffed` names the approvers. Only in format 2 and earlier, it can
+     * be missing otherwise.
+     */
     z.object({ type: z.literal('step.opened'), ...onStep, asked: z.optional(z.array(person)) }),
     /** A lookup changed the approvers, their delegates or the deadline. */
     z.object({
@@ -70,7 +71,7 @@ export const approvalEvent = z.lazy(() =>
       comment: z.optional(z.string()),
       options: z.optional(z.array(index)),
       basis: z.string(),
-      /** The page version. Missing for a work item, or if it was never recorded. */
+      /** The page version. Only in format 1 and earlier, a decision on a page can lack it. */
       version: z.optional(z.number()),
     }),
     /** A click that was stored but then failed its check. `submission` is not copied to the audit log. */
@@ -82,7 +83,7 @@ export const approvalEvent = z.lazy(() =>
       because: z.enum(REFUSALS),
       submission: z.optional(submission),
     }),
-    /** Stands for a decision that `store/upgrade.ts` has turned back into a click, which waits for its check. */
+    /** Only in format 1 and earlier: a decision that `store/upgrade.ts` has turned back into a click. */
     z.object({ type: z.literal('decision.received'), ...onStep, by: person }),
     z.object({
       type: z.literal('decision.withdrawn'),
@@ -121,7 +122,10 @@ export const approvalEvent = z.lazy(() =>
       status: closedStatus,
       winner: z.optional(index),
       because: closedBecause,
-      /** Who closed a vote by hand, and the options that shared its lead. Missing if they were never recorded. */
+      /**
+       * Who closed a vote by hand, and the options that shared its lead. Only in format 3 and earlier, they can be
+       * missing where they apply.
+       */
       by: z.optional(account),
       tied: z.optional(z.array(index)),
       noConsent: z.optional(noConsent),
@@ -242,7 +246,7 @@ export const approvalEvent = z.lazy(() =>
     }),
     /** Lists all steps that an approved approval now lacks. An empty list means that it is complete again. */
     z.object({ type: z.literal('steps.missing'), ...byConditions }),
-    /** The conditions of these steps are unknown, so the steps stay left out. */
+    /** Only in format 1 and earlier: the conditions of these steps are unknown, so the steps stay left out. */
     z.object({ type: z.literal('conditions.unknown'), steps: z.array(index) }),
     z.object({ type: z.literal('subject.unreadable') }),
     z.object({ type: z.literal('subject.readable') }),

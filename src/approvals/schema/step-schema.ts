@@ -110,7 +110,7 @@ const people = {
   named: namedPerson,
   /**
    * The minimum number of approvers that the quorum is based on: the number when the step opened, or more if people
-   * have since been added to the approver field. Missing if it was never recorded.
+   * have since been added to the approver field. Only in format 1 and earlier, a step that has opened can lack it.
    */
   places: optionalNumber,
   /** The people whom the step would ask, but who may not decide, and an inactive moderator. */
@@ -196,7 +196,7 @@ const running = {
   reminders: anyNumber,
   /** Time of the last reminder sent by hand. */
   remindedAt: optionalInstant,
-  /** Who sent that reminder, and its number among `reminders`. Missing if it was never recorded. */
+  /** Who sent that reminder, and its number among `reminders`. Only in format 2 and earlier, it can be missing. */
   remindedBy: optionalLazy(() => z.object({ id: account, number: anyNumber })),
 };
 
@@ -226,9 +226,15 @@ const closed = {
   winner: z.optional(index),
   because: z.optional(closedBecause),
   noConsent: z.optional(noConsent),
-  /** Only with `not-reached`: the positions of the approvers who weren't. Missing if it was never recorded. */
+  /**
+   * Only with `not-reached`: the positions of the approvers who weren't. Only in format 2 and earlier, it can be
+   * missing then too.
+   */
   unreached: z.optional(z.array(index)),
-  /** Set if the step was left out by a condition that neither the record nor the current definition contains. */
+  /**
+   * Only in format 1 and earlier: set if the step was left out by a condition that neither the record nor the current
+   * definition contains.
+   */
   isConditionUnknown: optionalTrue,
 };
 

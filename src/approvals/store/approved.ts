@@ -18,7 +18,10 @@ const auditContext = z.object({
   }),
 });
 
-/** Only the entry that closed an approval as approved has this context, and even that one can lack it. */
+/**
+ * Only the entry that closed an approval as approved has this context. Only in format 2 and earlier of approvals, that
+ * one can lack it too.
+ */
 export const parseApprovedContent = (context: unknown): ApprovedContent | undefined =>
   context === undefined ? undefined : auditContext.safeParse(context).data?.approved;
 

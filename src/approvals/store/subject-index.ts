@@ -280,8 +280,9 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
 }
 
 /**
- * Whether the subject may have had approvals that its entry no longer lists. Without `hasDropped`, that is inferred:
- * approvals are dropped only from a full list, and registering one takes one write.
+ * Whether the subject may have had approvals that its entry no longer lists. Only in format 1 and earlier of the entry,
+ * it can have dropped some without `hasDropped`. That is inferred: approvals are dropped only from a full list, and
+ * registering one takes one write.
  */
 export const mayLackApprovals = ({ hasDropped, approvals, version }: SubjectEntry): boolean =>
   hasDropped ?? (approvals.length >= MAX_SETTLED && version > approvals.length);

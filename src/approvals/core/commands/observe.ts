@@ -100,7 +100,7 @@ function isAlreadyRecorded({ changed, status, terms }: Approval, { seen, changes
   // Baton takes its label off an outdated approval's subject, which changes the digest but is not another edit. That
   // happens only after the outcome and creates no page version, so in any other case the digest decides.
   if (changed === undefined || status === 'pending' || seen.version !== changed.version) return false;
-  // `editsIn` ignores Baton's labels. Without `content`, the list of changes is compared instead.
+  // `editsIn` ignores Baton's labels. Only in format 2 and earlier, `content` can be missing, so the changes decide.
   return changed.content
     ? editsIn({ basis: changed.content, terms }, seen).length === 0
     : areSameChanges(changes, changed.changes);

@@ -71,7 +71,7 @@ function noteReadable(approval: Approval, at: Instant): Result<ApprovalTransitio
   if (unreadable !== undefined) return ok(resumeRenewal(reevaluateSteps(back, { at, by: SYSTEM })));
   if (isSubjectGone(approval)) return ok(resumeRenewal(back));
   if (!subjectDeleted) return err('unchanged');
-  // The approval isn't dormant, so its subject may have been back for long.
+  // Only in format 2 and earlier: the approval isn't dormant, so its subject may have been back for long.
   return ok(tellsOthers(approval) ? back : { next: present, events: [] });
 }
 
@@ -83,7 +83,7 @@ export const assumesSubjectIsReadable = (approval: Approval): boolean =>
 function needsAccess(approval: Approval): boolean {
   if (approval.status !== 'approved') return approval.status === 'pending';
   const { outdatedAt, validity, listing, subjectDeleted, isDormant, resumedAt, terms } = approval;
-  // An approval that has stopped being dormant has its subject back, even if it still says `subjectDeleted`.
+  // Only in format 2 and earlier, an approval can still say `subjectDeleted` after it has stopped being dormant.
   const hasResumed = !isDormant && resumedAt !== undefined;
   const isGone = subjectDeleted && !hasResumed;
   const isInForce = outdatedAt === undefined && validity !== 'lapsed' && !listing?.setAside && !isDeleted(approval);

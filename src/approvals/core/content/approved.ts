@@ -50,12 +50,12 @@ function watchedValues({ basis, changed }: Approval): readonly Value[] {
     name,
     text: excerpt,
   }));
-  // The latest content lacks a part that an edit has emptied, and `changed.content` may be missing altogether.
+  // The latest content lacks a part that an edit has emptied. Only in format 2 and earlier, it can be missing.
   const changesWithoutExcerpt = (changed?.changes ?? []).filter(({ part }) => !changed?.content?.parts[part]);
   return [...changesWithoutExcerpt.map(valueAfterChange), ...values];
 }
 
-/** Without `changed.content`, only the changed passage is known of a long text that was edited before the outcome. */
+/** Only in format 2 and earlier: just the changed passage is known of a text edited before the outcome. */
 function valueAfterChange({ part, name, after, extent }: ContentChange): Value {
   // Without an `extent`, `after` is the whole value. A change of `structure` has left the words as they were.
   if (extent === undefined || extent === 'structure') return { part, name, text: after };

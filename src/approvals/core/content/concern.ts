@@ -32,7 +32,8 @@ export function isConcernedBy(approval: Approval, edit: Edit): boolean {
   if (status !== 'pending' && !isApproved) return mayEndUndoOfRejection(approval, edit);
 
   const isRenamed = edit.title !== undefined && edit.title !== subject.title;
-  // Any event may mean that the subject is readable again. Steps that lack their conditions get them at a read.
+  // Any event may mean that the subject is readable again. Only in format 1 and earlier, steps get conditions at a
+  // read.
   const needsReadAnyway = unreadable !== undefined || isSubjectGone(approval) || lacksConditions(approval);
   return isRenamed || needsReadAnyway || mayChange(edit, relevantFields(approval));
 }

@@ -30,7 +30,10 @@ export type VersionDeletion = {
 export const toStamp = ({ version, versionAt }: ReadVersion): VersionStamp | undefined =>
   version === undefined || versionAt === undefined ? undefined : { number: version, at: versionAt };
 
-/** The version at the last check for deletions. Until the first check, only a time by which it existed is known. */
+/**
+ * The version at the last check for deletions. Only in format 2 and earlier, a page can have had no check, and then
+ * just a time by which its version existed is known.
+ */
 export function checkedVersionOf(approval: Approval): VersionStamp {
   const { checkedVersion, startedAt, changed, askedAgain, steps } = approval;
   if (checkedVersion !== undefined) return checkedVersion;
@@ -41,7 +44,7 @@ export function checkedVersionOf(approval: Approval): VersionStamp {
   };
 }
 
-/** `<=`, because until the first check, `known.at` can be later than the creation of its version. */
+/** Only in format 2 and earlier, `known.at` can be later than the creation of its version, hence `<=`. */
 export const isStillLatest = (known: VersionStamp, latest: VersionStamp): boolean =>
   latest.number === known.number && latest.at <= known.at;
 
@@ -67,7 +70,8 @@ export function applyVersionDeletion(
   deletion: VersionDeletion,
   sequence: number,
 ): ApprovalTransition {
-  // An approval without `checkedVersion` may have started after a deletion that no one noticed at the time.
+  // Only in format 2 and earlier, an approval can lack `checkedVersion`. It may have started after a deletion that no
+  // one noticed at the time.
   const isInOldNumbering = checkedVersionOf(approval).at <= deletion.known.at || approval.checkedVersion !== undefined;
   const renumbered = isInOldNumbering ? renumber(approval, deletion) : approval;
   const { basis, changed, askedAgain, edits, baselines } = renumbered;

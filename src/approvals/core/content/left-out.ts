@@ -24,7 +24,8 @@ export const fieldNamesOf = ({ fields }: Approval, { content }: FieldSource): Kn
 
 /**
  * A step that is left out although a tested number or date is empty stays out until a tested field is edited, because
- * the approval was requested on those terms. Without `leftOut`, any tested field may have been empty.
+ * the approval was requested on those terms. Only in format 2 and earlier, `leftOut` can be missing, and then any
+ * tested field may have been empty.
  */
 function staysOutUntilEdited(approval: Approval, { when, index }: LeftOutStep, source: FieldSource): boolean {
   const { fields } = approval;

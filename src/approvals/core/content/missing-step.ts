@@ -20,8 +20,8 @@ export function isNowMissing(approval: Approval, step: LeftOutStep, source: Fiel
 const wasMissing = ({ missingSteps = [] }: Approval, { index }: LeftOutStep): boolean => missingSteps.includes(index);
 
 /**
- * An approval without `fields.leftOut` tested its conditions with `formerKey`, by which "ＶＰＮ" doesn't match "VPN". It
- * stays approved until a tested field is edited.
+ * Only in format 2 and earlier: an approval without `fields.leftOut` tested its conditions with `formerKey`, by which
+ * "ＶＰＮ" doesn't match "VPN". It stays approved until a tested field is edited.
  */
 function wasApprovedAsMismatch(approval: Approval, step: LeftOutStep, source: FieldSource): boolean {
   const { fields } = approval;

@@ -72,8 +72,8 @@ export function factsWithoutLabels(facts: SubjectFacts, labels: readonly string[
 }
 
 /**
- * A fingerprint stores each label as a "passage": a short hash, followed by the label. A fingerprint without passages
- * has only an excerpt, so the text of the remaining labels serves as their hash.
+ * A fingerprint stores each label as a "passage": a short hash, followed by the label. Only in format 1 and earlier, it
+ * can have just an excerpt, so the text of the remaining labels serves as their hash.
  */
 function withoutLabels(fingerprint: Fingerprint, ignoredLabels: readonly string[]): Fingerprint {
   const { labels, ...parts } = fingerprint.parts;

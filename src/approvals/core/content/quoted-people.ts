@@ -37,8 +37,8 @@ export function withQuotedPeople(stored: Approval, content: Mentioned): Approval
 }
 
 /**
- * The names of erased people that the approval still quotes. If `mentions` lacks the account of a quoted name, only a
- * read of the work item shows who was erased.
+ * The names of erased people that the approval still quotes. Only in format 2 and earlier, `mentions` can lack the
+ * account of a quoted name, so that it takes a read of the work item to see who was erased.
  */
 export const missedByErasure = (approval: Approval, { mentions = [], erased }: Mentioned): readonly NameToErase[] =>
   namesToErase([...mentions, ...(approval.mentions ?? [])], erased).filter((name) =>

@@ -19,8 +19,8 @@ export function withLastCall(clock: StepClock, dueInMinutes: number, now: Instan
 }
 
 /**
- * For deadlines that have moved, and open steps that have no last call yet. Returns the same approval if there are
- * none.
+ * For deadlines that have moved. Returns the same approval if there are none. Only in format 2 and earlier, an open
+ * step can also lack its last call.
  */
 export function planLastCalls<T extends Approval>(approval: T, now: Instant): T {
   const steps = approval.steps.map((step) => {

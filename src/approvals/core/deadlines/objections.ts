@@ -33,7 +33,7 @@ export const consentsInRound = (step: Step): readonly { by: PersonId; at: Instan
       : [],
   );
 
-/** A missing `rejectedBy` means "not recorded". Only an empty one says that all rejections have ended. */
+/** Only in format 2 and earlier, past rejections can lack a `rejectedBy`. An empty one says that all have ended. */
 const recordedRejectersIn = (step: Step): readonly PersonId[] =>
   step.rejectedBy ?? rejectionsOfPastRounds(step).map(({ by }) => by);
 
@@ -44,8 +44,9 @@ function earlierRejectersIn(step: Step): readonly PersonId[] {
 }
 
 /**
- * A request for changes allows silence if it lacks `holdsSilence`, or if its round has ended without a `rejectedBy`. The
- * running rounds then promise that silence approves, so this leaves it out for them. It counts for rounds that begin later.
+ * Only in format 2 and earlier: a request for changes allows silence if it lacks `holdsSilence`, or if its round has
+ * ended without a `rejectedBy`. The running rounds then promise that silence approves, so this leaves it out for them.
+ * It counts for rounds that begin later.
  */
 export function withoutRequestsThatAllowSilence(step: Step): Step {
   const approvers = step.approvers.map(({ decision, earlier, ...seat }) => ({

@@ -63,7 +63,7 @@ export function nextOverdueReminderAt(approval: Approval, step: Step): Instant |
   return overdue === undefined ? dueAt : overdue.nextAt;
 }
 
-/** There are as many as the approvers had left. A paused step without a count stays quiet. */
+/** There are as many as the approvers had left. Only in format 2 and earlier: no count means no reminders. */
 function nextRestartReminderAt({ overdue }: StepClock): Instant | undefined {
   if (overdue?.restartReminded === undefined) return undefined;
   return overdue.reminded + overdue.restartReminded < MAX_OVERDUE_REMINDERS ? overdue.nextAt : undefined;

@@ -20,7 +20,10 @@ export const countsEditorsAsRequesters = (approval: Approval): boolean =>
 export const passiveEditorsOf = (approval: Approval): readonly PassiveEditor[] =>
   approval.passiveEditors ?? inOlderRecord(approval);
 
-/** Without the list, only a renewal in which no one can have submitted again is known to have passive editors. */
+/**
+ * Only in format 2 and earlier, a renewal can lack the list. Its editors are known to be passive if no one can have
+ * submitted again.
+ */
 function inOlderRecord(approval: Approval): readonly PassiveEditor[] {
   const { afterEdit, requesterSince, replies = [], steps, editors = [], firstRequester: voucher } = approval;
   if (afterEdit !== 'renewal' || requesterSince !== undefined || replies.length > 0) return [];

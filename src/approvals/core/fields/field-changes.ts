@@ -27,7 +27,7 @@ function isSameValue(before: FieldValue, after: FieldValue): boolean {
   const newText = normalizeText(after.text, erasedChecksums);
   if (isSameUpToCut(oldText, newText)) return true;
 
-  // A rich text that was stored without `isRichText` spells its tables, tasks, and files in another way.
+  // Only in format 2 and earlier: a rich text without `isRichText` spells its tables, tasks, and files in another way.
   const formatsDiffer = before.isRichText !== after.isRichText;
   if (formatsDiffer && oldText !== '' && newText !== '') return isSameInEitherSpelling(oldText, newText);
   return oldText === newText;

@@ -96,7 +96,7 @@ function shownNumberFacts(approval: ShownIn, { content }: FieldSource): readonly
 const hasRedaction = (stored: FieldValue, redacted: FieldValue | undefined): boolean =>
   stored.erased !== undefined || stored.text.includes(FORMER_USER) || stored.text !== redacted?.text;
 
-/** A stored value can be in the form that Jira sends, such as a number of seconds instead of "4h". */
+/** Only in format 2 and earlier, a value can be as Jira sends it, such as a number of seconds for "4h". */
 function isSameInRawFormat({ part, text }: FieldValue, { facts, content }: FieldSource): boolean {
   const rawSeconds = isDuration(part) ? facts[`field:${part}`]?.[0] : undefined;
   // `encoded` has the text of such a field before Baton formats it.

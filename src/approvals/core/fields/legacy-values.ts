@@ -1,6 +1,6 @@
 /**
- * A stored rich text without `isRichText` spells its tables, tasks, statuses, and files in another way. That is not an
- * edit.
+ * Only in format 2 and earlier: a rich text without `isRichText` spells its tables, tasks, statuses, and files in
+ * another way. That is not an edit.
  */
 
 /** Replacements that reduce both spellings to the same text. */

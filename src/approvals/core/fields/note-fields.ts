@@ -15,7 +15,7 @@ import { currentFields, type FieldSource } from './fields';
 export function noteFields(approval: Approval, source: FieldSource, sequence: number): ApprovalTransition {
   const fields = trackedFieldsOf(approval);
   if (fields === undefined) {
-    // The approval has no fields to track, or hasn't read them yet.
+    // The approval has no fields to track. Only in format 2 and earlier, it can have some that it never read.
     const firstRead = readFields(approval, source);
     if (firstRead === undefined) return { next: approval, events: [] };
     return { next: { ...approval, fields: { ...firstRead, shownFrom: sequence } }, events: [] };
@@ -45,8 +45,8 @@ const trackedFieldsOf = (approval: Approval): Approval['fields'] =>
   approval.fields ?? (otherNumbersOf(approval).length > 0 ? { atStart: [], kept: {} } : undefined);
 
 /**
- * Adds the IDs to stored values that have only the names of options and the like, so that a later rename is no change.
- * That concerns only fields whose values may come from a list.
+ * Only in format 2 and earlier, values can have just the names of options and the like. This adds their IDs, so that a
+ * later rename is no change. That concerns only fields whose values may come from a list.
  */
 function withValueIds(approval: Approval, fresh: readonly FieldValue[]): Approval {
   const { fields } = approval;

@@ -239,8 +239,8 @@ export const namesEachPerson = (asks: StepTerms['asks']): boolean =>
 type OpeningStep = Pick<StepTerms, 'asks' | 'vote' | 'approvers' | 'excluded'>;
 
 /**
- * The fallback for steps that opened before Baton stored the number of seats. An approver who left still counts, unless
- * someone took over their seat, an escalation had added them, or one of the step's exclusions covers them.
+ * For a step without `places`, such as one that hasn't opened yet. An approver who left still counts, unless someone
+ * took over their seat, an escalation had added them, or one of the step's exclusions covers them.
  */
 function formerSeatCount({ approvers, excluded, barred = [] }: QuorumInput): number {
   const notAsked = new Set([...excluded, ...barred].flatMap(({ id, because }) => (because === 'inactive' ? [] : [id])));

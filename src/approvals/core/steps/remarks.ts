@@ -10,7 +10,7 @@ export type RemarkRef = {
   readonly at: Instant;
   readonly sequence: number;
   readonly step: number;
-  /** A decision, or a note from "Submit again". Missing if a replaced decision's kind was never recorded. */
+  /** A decision, or a note from "Submit again". Only in format 2 and earlier, a replaced decision can lack it. */
   readonly kind?: DecisionKind | 'reply';
   /** The page's version, for a decision that still stands. */
   readonly version?: number;

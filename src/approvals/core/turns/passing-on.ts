@@ -82,7 +82,7 @@ export const isTurnAbandoned = (approval: Approval, { people, since }: TurnGroup
 export function isChecked(approval: Approval, group: TurnGroup): boolean {
   const { requesterCheck } = approval;
   if (requesterCheck === undefined || requesterCheck.at < group.since) return false;
-  // A check without a list of people counts until the next regular check.
+  // Only in format 2 and earlier, a check can lack its list of people. It counts until the next regular check.
   if (requesterCheck.people === undefined) return true;
   const canAnyoneAct = requesterCheck.people.some(({ id, obstacle }) => !obstacle && group.people.includes(id));
   // A check that began during an earlier turn may have had no need to look for stand-ins.

@@ -60,7 +60,8 @@ function stuckTurns(approval: PendingApproval, step: OpenStep, index: number): r
   if (vouchers.length > 0 && approval.passiveEditors !== undefined) return turnsFor(approval, vouchers, turn);
 
   const told = [problemContactOf(approval), approval.definition.owner];
-  // Without `passiveEditors`, the turn stays with those who were told of it, and those who can vouch get no notice.
+  // Only in format 2 and earlier, there can be vouchers without `passiveEditors`. The turn stays with those who were
+  // told of it, and the vouchers get no notice.
   const untold = vouchers.filter((id) => !told.includes(id));
   return [...turnsFor(approval, told, turn), ...turnsFor(approval, untold, { ...turn, isSilent: true })];
 }

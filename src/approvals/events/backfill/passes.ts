@@ -36,7 +36,10 @@ const OVERDUE_PASS = 'overdue-stages';
 /** At most about 400 REST points an hour, because all sites upgrade at once and share one quota. */
 const WITH_REST_POINTS = { isBulk: true, pace: { visits: 25, pauseSeconds: 450 } } as const;
 
-/** The passes of the backfill, in the order in which they run. A pass with a new name runs once on every site. */
+/**
+ * The passes of the backfill, in the order in which they run. A pass with a new name runs once on every site.
+ * Only in format 3 and earlier, approvals lack what these passes add.
+ */
 export const passesOf = ({
   marks,
   pageProperties,

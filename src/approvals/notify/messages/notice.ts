@@ -45,7 +45,7 @@ import { outcomeMessage } from './outcome';
 const closedApprovalIn = ({ approval }: MessageSource): ClosedApproval | undefined =>
   approval.status === 'pending' ? undefined : approval;
 
-/** Says why a renewal didn't start. No notice is planned for one that did, but a stored one can be redrawn. */
+/** Says why a renewal didn't start. Only in format 1 and earlier of notifications, a notice can report one that did. */
 export function renewing(source: MessageSource): ApprovalMessage {
   const { validUntil: until, notRenewed } = closedApprovalIn(source) ?? {};
   return say(source, notRenewed ? 'renewal-needed' : 'renewal-started', {

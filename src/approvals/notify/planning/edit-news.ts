@@ -56,7 +56,7 @@ function changeRecipients(approval: Approval, events: readonly ApprovalEvent[]):
       ? currentApprovers(step).filter(({ decision }) => decision !== undefined || !restarted.includes(index))
       : [],
   );
-  // Only the log of edits says who was asked about what. Without it, everyone is told.
+  // Only the log of edits says who was asked about what. Only in format 1 and earlier: no log, so all are told.
   if (approval.edits === undefined) return [approval.requester, ...approvers.map(({ id }) => id)];
   // An approver whom the edit itself brought in, as by a corrected address, reads the new content in their request.
   const askedBefore = approvers.filter(

@@ -93,7 +93,7 @@ export const isHandover = ({ event }: TimedEvent): boolean =>
   event.type === 'requester.deactivated' ||
   event.type === 'person.replaced';
 
-/** Delivery doesn't track every stored notice of a request for changes, so the plan names them. */
+/** Only in format 1 and earlier of notifications: delivery doesn't track these notices, so the plan names them. */
 function endedChangeRequests(
   approval: Approval,
   events: readonly TimedEvent[],

@@ -228,8 +228,8 @@ function createLabelLease(deps: LabelDeps, seenByViewer?: readonly Approval[]) {
 }
 
 /**
- * A label without a record counts as Baton's if the action that adds it ran. If that action failed before its write,
- * the label is still Baton's to add.
+ * Only in format 1 and earlier of the subject's entry, a label that Baton added can lack a record. So it counts as
+ * Baton's if the action that adds it ran. If that action failed before its write, the label is still Baton's to add.
  */
 export async function inferRecord(
   deps: RecordDeps,

@@ -29,8 +29,8 @@ export function createPageProperties(deps: Deps) {
 
   return {
     /**
-     * For a page that has approvals, but no searchable property yet. Runs only for the newest approval, which covers
-     * the rest.
+     * Only in format 2 and earlier, an approval's page can lack the searchable property. Runs only for the newest
+     * approval, which covers the rest.
      */
     async addSearchProperty({ id, subject }: Approval): Promise<void> {
       const all = await loadStates(subject);

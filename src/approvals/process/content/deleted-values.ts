@@ -80,7 +80,7 @@ const withValues = (content: SubjectState['content'], values: readonly FieldValu
   valueIds: { ...content.valueIds, ...Object.fromEntries(values.map(({ part, ids = [] }) => [part, ids])) },
 });
 
-/** If the fingerprint has no IDs, a deletion counts as an edit of a field that is only watched. */
+/** Only in format 2 and earlier: without the fingerprint's IDs, a deletion counts as an edit of a watched field. */
 function shownAndWatchedValues(approval: Approval): readonly FieldValue[] {
   const shown = currentFields(approval);
   const watched = Object.entries((approval.changed?.content ?? approval.basis).parts)

@@ -11,7 +11,7 @@ const lacksCondition = (step: Step): boolean =>
   step.row === undefined &&
   step.isConditionUnknown === undefined;
 
-/** Whether the approval must take its conditions from its definition, because a left-out step has none. */
+/** Only in format 1 and earlier: left-out steps lack their conditions, and must take the definition's. */
 export const lacksConditions = ({ status, steps }: Approval): boolean =>
   status === 'pending' && steps.some(lacksCondition);
 
