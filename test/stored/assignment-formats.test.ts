@@ -11,11 +11,13 @@ import {
   startSearch,
 } from '../../src/assignments/core/transition';
 import { isPaged, urgentStateOf } from '../../src/assignments/core/urgent/state';
-import { followUpAt, IMMEDIATELY } from '../../src/assignments/core/waiting/due';
+import { dueTimesOf, followUpAt, IMMEDIATELY } from '../../src/assignments/core/waiting/due';
 import { isStranded } from '../../src/assignments/core/waiting/stranded';
 import type { Assignment } from '../../src/assignments/schema/assignment-schema';
 import { assignmentCodec } from '../../src/assignments/store/store';
+import { upgrade } from '../../src/assignments/store/upgrade';
 import { toAccountId } from '../../src/base/shared/brand';
+import { NewerFormatError, UnreadableError } from '../../src/base/shared/errors';
 import { readLines, type Value } from './fixtures';
 
 /** What the core makes of assignments in earlier formats. Every answer is the one that it gave when they were written. */
@@ -36,6 +38,8 @@ const changed = (row: Value, change: (raw: Assignment) => object): Value => ({
   ...row,
   data: { ...Object(row.data), assignment: { ...rawStateOf(row), ...change(rawStateOf(row)) } },
 });
+
+const withData = (row: Value, data: object): Value => ({ ...row, data: { ...Object(row.data), ...data } });
 
 /** Reads the row, stores it, and reads it again, so that an answer can't depend on the stored format. */
 function open(row: Value): Assignment {
@@ -178,5 +182,68 @@ it.each([
     search: { ...search, ...more, isPoolChosen: undefined },
   }));
 
-  expect(open({ ...row, data: { ...Object(row.data), v: 4 } }).search?.isPoolChosen).toBe(isPoolChosen);
+  expect(open(withData(row, { v: 4 })).search?.isPoolChosen).toBe(isPoolChosen);
+});
+
+// Format 5 stands for a row that was first stored earlier, and then rewritten without the member.
+describe.each([2, 5])('an assignment in format %i', (v) => {
+  const openChanged = (row: Value, change: (raw: Assignment) => object) => open(withData(changed(row, change), { v }));
+  const openWithPhase = (row: Value, more: object) =>
+    openChanged(row, ({ search }) => ({ search: { ...search, phase: { ...search?.phase, ...more } } })).search?.phase;
+
+  it.each([
+    ['on-call', true],
+    ['named', undefined],
+  ])('says whether an offer for the reason %s follows the rotation', (why, isByRota) => {
+    expect(Object(openWithPhase(rowAt('routing', 3), { why })).isByRota).toBe(isByRota);
+  });
+
+  it('counts a suggestion without a time as made before any pause', () => {
+    expect(openWithPhase(rowAt('more-records', 70), { at: undefined })).toMatchObject({ type: 'suggested', at: 0 });
+  });
+
+  it('counts a page without a time from the last read, and keeps the time of another', () => {
+    const row = rowAt('refusals', 25);
+    const [first, second] = rawStateOf(row).search?.paging?.pages ?? [];
+    const pages = [{ ...first, askedAt: undefined }, second];
+
+    const { search, item } = openChanged(row, (raw) => ({
+      search: { ...raw.search, paging: { ...raw.search?.paging, pages } },
+    }));
+
+    expect(search?.paging?.pages).toEqual([{ ...first, askedAt: item.updatedAt + 1 }, second]);
+  });
+
+  it('counts misplaced work without a time to accept as overdue', () => {
+    const state = openChanged(rowAt('more-records', 52), ({ holder }) => ({
+      holder: { ...holder, belongsTo: { ...holder?.belongsTo, dueAt: undefined } },
+    }));
+
+    expect(state.holder?.belongsTo?.dueAt).toBe(IMMEDIATELY);
+    expect(dueTimesOf(state)).toContainEqual({ key: `pool ${IMMEDIATELY}`, at: IMMEDIATELY });
+  });
+
+  it('keeps the bundles of a click that waits for its check', () => {
+    const row = rowAt('more-records', 53);
+    const [click] = Object(row.data).submitted;
+    const submitted = [{ ...click, command: { ...click.command, inBundle: 'bdl-1', bundle: 'bdl-2' } }];
+
+    expect(assignmentCodec.parse(withData(row, { v, submitted })).submitted).toEqual([
+      { ...click, command: { ...click.command, clickedBundle: 'bdl-1', assigneeBundle: 'bdl-2' } },
+    ]);
+  });
+
+  it('is refused with the name of a damaged member', () => {
+    const parse = () => openChanged(rowAt('routing', 3), () => ({ asks: 'none' }));
+
+    expect(parse).toThrow(UnreadableError);
+    expect(parse).toThrow('data.assignment.asks');
+  });
+});
+
+it('converts nothing in the present format, and refuses a newer one', () => {
+  const present = { ...assignmentCodec.write(assignmentCodec.parse(rowAt('routing', 3))), version: 1 };
+
+  expect(upgrade(present)).toBe(present);
+  expect(() => assignmentCodec.parse(withData(present, { v: 99 }))).toThrow(NewerFormatError);
 });

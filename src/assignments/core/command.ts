@@ -26,7 +26,7 @@ export type AssignmentCommand = AssignmentActor & { readonly round?: number } & 
      * A lead or an admin chooses the assignee or, without `to`, confirms the suggestion. The assignee may be notified
      * in a bundle.
      */
-    | { readonly type: 'assign'; readonly to?: AccountId; readonly reason?: string; readonly bundle?: string }
+    | { readonly type: 'assign'; readonly to?: AccountId; readonly reason?: string; readonly assigneeBundle?: string }
     | { readonly type: 'take-over'; readonly reason?: string }
     /** Passes misplaced work on to the pool that it now belongs to. */
     | { readonly type: 'hand-over' }

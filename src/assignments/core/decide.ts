@@ -236,7 +236,7 @@ function assign(transition: AssignmentTransition, command: CommandOf<'assign'>):
 
 function assignChosen(
   transition: AssignmentTransition,
-  { by, to, reason, bundle }: CommandOf<'assign'> & { to: AccountId },
+  { by, to, reason, assigneeBundle }: CommandOf<'assign'> & { to: AccountId },
 ): AssignmentTransition {
   const { search, routing, urgent, unmatched } = transition.next;
   const suggestion = search?.phase.type === 'suggested' ? search.phase : undefined;
@@ -247,7 +247,7 @@ function assignChosen(
   const isUrgent = isUnanswered(transition.next) || (urgent?.state === 'answered' && !waitsForOthers(transition.next));
   const marked = markMayNeedYes(transition);
   if (isUrgent && unmatched === undefined) return assignHolder(marked, chosen, authoredReason(reason, by));
-  const notified = ask(marked, 'assigned', to, { bundle });
+  const notified = ask(marked, 'assigned', to, { bundle: assigneeBundle });
   return assignHolder(notified, { ...chosen, round: transition.sequence }, authoredReason(reason, by));
 }
 

@@ -328,7 +328,7 @@ const uniqueDefined = <T>(all: readonly (T | undefined)[]): readonly T[] =>
 export function extendAfterPause(transition: AssignmentTransition, pause: Pause | undefined): AssignmentTransition {
   const phase = transition.next.search?.phase;
   if (pause === undefined || phase === undefined || !('to' in phase)) return transition;
-  const { at: askedAt = 0, until: dueAt, extendedFor } = phase;
+  const { at: askedAt, until: dueAt, extendedFor } = phase;
   const until = dueAfterPause({ askedAt, dueAt, extendedFor }, pause);
   if (until === undefined || dueAt <= Math.max(pause.since, askedAt)) return transition;
   const extended = setSearch(transition, { phase: { ...phase, until, extendedFor: pause.until } });

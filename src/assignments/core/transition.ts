@@ -67,6 +67,9 @@ export function setSearch(transition: AssignmentTransition, patch: Partial<Holde
 export const setAttention = (transition: AssignmentTransition, patch: Assignment['attention']): AssignmentTransition =>
   set(transition, { attention: { ...transition.next.attention, ...patch } });
 
+/** The earliest round that a new message of this stored assignment can have. */
+export const nextRoundOf = (stored: { readonly sequence: number }): number => stored.sequence + 1;
+
 /** Adds a message, using the next event's sequence number as its round. */
 export function ask(
   transition: AssignmentTransition,
@@ -137,7 +140,7 @@ export function endSearch(transition: AssignmentTransition): AssignmentTransitio
   });
 }
 
-/** A reason always comes with its author. The author is unknown only if they were never recorded. */
+/** A reason always comes with its author. Only in format 1 and earlier, the author is unknown. */
 type AuthoredReason =
   { readonly reason?: undefined } | { readonly reason: string; readonly writtenBy: AccountId | undefined };
 

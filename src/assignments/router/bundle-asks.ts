@@ -1,7 +1,7 @@
 import { inChunks, inParallel } from '../../base/shared/parallel';
 import { asksSince, isOnlyListed } from '../core/assignment';
 import { reasonsOf } from '../core/reasons';
-import { set } from '../core/transition';
+import { nextRoundOf, set } from '../core/transition';
 import type { Ask } from '../schema/assignment-schema';
 import { MAX_BUNDLE_MEMBERS, SINGLE_ASKS } from '../slack/bundles/bundles';
 import type { StoredStep } from './plan';
@@ -49,7 +49,7 @@ export async function bundleAsks(run: RouterRun, steps: readonly StoredStep[]): 
 
 function newAsksOf({ stored, transition }: StoredStep): readonly NewAsk[] {
   const { asks, routing, search } = transition.next;
-  const toSend = asksSince(asks, stored.sequence + 1).filter(({ round }) => !isOnlyListed(transition.next, round));
+  const toSend = asksSince(asks, nextRoundOf(stored)).filter(({ round }) => !isOnlyListed(transition.next, round));
   return toSend.map((ask) => ({
     id: stored.id,
     ask,

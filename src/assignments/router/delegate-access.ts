@@ -4,7 +4,7 @@ import { asksSince, leadsOf } from '../core/assignment';
 import { haveSameLeads } from '../core/choose/lead';
 import type { Team } from '../core/choose/team';
 import { NO_ROSTER, reconsider } from '../core/reconsider';
-import type { AssignmentTransition } from '../core/transition';
+import { type AssignmentTransition, nextRoundOf } from '../core/transition';
 import { noticeOf } from '../notify/planning/event-rules';
 import type { Assignment } from '../schema/assignment-schema';
 import { isForLead } from '../slack/bundles/bundles';
@@ -44,7 +44,7 @@ export async function checkDelegates(run: RouterRun, job: StoredJob, result: Ass
  * Whether the result sends a message to one of the team's stand-ins, or an earlier choice of stand-ins needs a check.
  */
 function reliesOnStandIns({ stored, inputs }: StoredJob, { next, events }: AssignmentTransition, team: Team): boolean {
-  const newLeadAsks = asksSince(next.asks, stored.sequence + 1).filter(isForLead);
+  const newLeadAsks = asksSince(next.asks, nextRoundOf(stored)).filter(isForLead);
   const notices = events.flatMap((event) => noticeOf(next, event) ?? []);
   const recipients = [
     ...newLeadAsks.map(({ to }) => to),

@@ -28,7 +28,7 @@ const item = z.object({
   createdAt: instant,
   updatedAt: instant,
   assignee: maybeAccount,
-  /** The id of its status. It can be missing until the next read. */
+  /** The id of its status. Only in format 2 and earlier, it is missing until the next read. */
   status: maybeText,
   /** Derived from the status only, without the flag. */
   progress: z.enum(PROGRESSES),
@@ -37,7 +37,10 @@ const item = z.object({
   isArchived: flag,
   /** The id of its security level. */
   security: maybeText,
-  /** For message templates only, as of Jira's time `at`. Each read sets it, and so does an event that changes it. */
+  /**
+   * For message templates only, as of Jira's time `at`. Each read sets it, and so does an event that changes it.
+   * Only in format 2 and earlier, it is missing until then.
+   */
   display: z.optional(z.object({ priority: maybeText, type: maybeText, at: instant })),
 });
 
@@ -93,8 +96,8 @@ const holder = z.object({
       isOnCall: flag,
       /** The on-call rule asks the pool that has the work already. */
       isOwnPool: flag,
-      /** When that rule's time to accept ends. Missing if it was never recorded. */
-      dueAt: z.optional(instant),
+      /** When that rule's time to accept ends. */
+      dueAt: instant,
     }),
   ),
   /** When to check if the holder is on duty before the work is due. Unset without a due time or a first check. */
@@ -129,12 +132,12 @@ const ask = z.object({
   isBackup: flag,
   /** The recipient answered or got the work item, so they know that the ask is over. */
   isAnswered: flag,
-  /** The recipient accepted this offer. Without it, they may have too, if that was never recorded. */
+  /** The recipient accepted this offer. Only in format 2 and earlier, an accepted offer can lack it. */
   isAccepted: flag,
   declinedAt: z.optional(instant),
   /** The offer moved on because the recipient's shift had ended. */
   isShiftOver: flag,
-  /** The offer moved on because the time to accept ran out. Missing if the cause was never recorded. */
+  /** The offer moved on because the time to accept ran out. Only in format 2 and earlier, such an offer lacks it. */
   isTimedOut: flag,
   /** The offer repeats or widens an on-call question. */
   isPage: flag,
@@ -210,7 +213,7 @@ const mirrored = {
   siteUrl: z.string(),
   /** Set if the work hasn't started although its status is past to-do. `status` is the one that it arrived in. */
   unstarted: z.optional(z.object({ status: maybeText })),
-  /** It can be missing until the next read. */
+  /** Missing until the router's first read. */
   attention: z.optional(attention),
   closed: z.optional(z.object({ at: instant, by: maybeAccount, isDeleted: flag })),
 };
@@ -226,7 +229,7 @@ const matching = {
   matched: z.optional(
     z.object({
       table: z.number(),
-      /** The index of the rule that selected the pool. Missing if none did, or it was never recorded. */
+      /** The index of the rule that selected the pool, if one did. Only in format 2 and earlier, `pool` comes alone. */
       rule: z.optional(z.number()),
       pool: maybeText,
       checksums: z.record(z.string(), z.string()),

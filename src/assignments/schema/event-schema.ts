@@ -23,7 +23,7 @@ import { authoredReasonShape, cause, search, searchRequest } from './search-sche
 const candidate = z.tuple([account, z.number(), z.number(), z.optional(z.enum(EXCLUSIONS))]);
 
 /** The command sent by a button or a form in Slack. */
-export const clickCommand = z.object({
+export const enteredCommand = z.object({
   type: z.enum(['accept', 'reassign', 'assign', 'take-over', 'hand-over', 'leave-unassigned']),
   by: account,
   round: z.number(),
@@ -32,9 +32,15 @@ export const clickCommand = z.object({
   reason: maybeText,
   /** The Slack user who becomes `to` once their account has been looked up. */
   other: z.optional(z.object({ team: z.string(), user: z.string() })),
-  /** `inBundle` is the bundle whose message was clicked; `bundle` is the one that notifies the new assignee. */
-  inBundle: maybeText,
-  bundle: maybeText,
+});
+
+/** A command as its assignment stores it. Only a copy of a click on a bundle has the further members. */
+const clickCommand = z.object({
+  ...enteredCommand.shape,
+  /** The bundle whose message was clicked. */
+  clickedBundle: maybeText,
+  /** The bundle that notifies the new assignee. */
+  assigneeBundle: maybeText,
   /** How many of the bundle's work items refused the click at once. */
   leftOut: z.optional(z.number()),
 });
@@ -53,10 +59,10 @@ export const assignmentEvent = z.discriminatedUnion('type', [
     to: maybeAccount,
     why: z.optional(why),
     isBackup: flag,
-    /** Set under an on-call rule, also if another person or no one was chosen. Before format 4, only `why` says that. */
+    /** Set under an on-call rule, also if another person or no one was chosen. */
     isOnCall: flag,
     occasions: z.optional(z.array(z.enum(OCCASIONS))),
-    /** The details of the occasion `shift-end`. Missing if they were never recorded. */
+    /** The details of the occasion `shift-end`. Only in format 2 and earlier, that occasion lacks them. */
     endedShift: z.optional(z.object({ who: account, at: instant })),
     /** When the offer or suggestion ends. In shadow mode, the next shift, if the work would wait for that. */
     until: z.optional(instant),

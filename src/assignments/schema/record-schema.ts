@@ -8,7 +8,7 @@ import { assignmentEvent, click, eventContext } from './event-schema';
 export const assignmentRecord = z.object({
   version: z.number(),
   data: z.object({
-    v: z.literal([1, 2, 3, 4, 5]),
+    v: z.literal([1, 2, 3, 4, 5, 6]),
     sequence: z.number(),
     assignment,
     owed: z.array(z.object({ ...outboxEntryShape, event: assignmentEvent, context: z.optional(eventContext) })),

@@ -46,7 +46,8 @@ const phase = z.discriminatedUnion('type', [
     round: z.number(),
     to: account,
     why,
-    at: z.optional(instant),
+    /** Only in format 2 and earlier, it is missing. The default precedes every pause. */
+    at: z._default(instant, 0),
     until: instant,
     extendedFor,
     checkAt,
@@ -86,7 +87,7 @@ export const cause = z.enum([
   'emptied',
   'urgent',
 ]);
-/** A reason is passed on with the work item, so its author, if one was recorded, may differ from the actor. */
+/** A reason is passed on with the work item, so its author may differ from the actor. */
 export const authoredReasonShape = { reason: maybeText, writtenBy: maybeAccount };
 /** The person who requested the search and the pool or person they named, or the change that led to it. */
 export const searchRequest = {
@@ -97,11 +98,11 @@ export const searchRequest = {
   change: z.optional(change),
 };
 
-/** An on-call offer that has no deadline. `round` is the person's latest message. `askedAt` may be unrecorded. */
+/** An on-call offer that has no deadline. `round` is the person's latest message. */
 const page = z.object({
   to: account,
   round: z.number(),
-  askedAt: z.optional(instant),
+  askedAt: instant,
   why,
   pool: z.string(),
   repeatAt: z.optional(instant),

@@ -9,7 +9,7 @@ import type { SlackIdentity } from '../../site/people/trust';
 import { askRoundOf } from '../notify/keys';
 import type { ASSIGNMENT_BUTTONS, ASSIGNMENT_FORMS, BUNDLE_BUTTONS, BUNDLE_FORMS } from '../notify/slack/actions';
 import { INPUT } from '../notify/slack/actions';
-import { type ClickCommand, clickCommand } from '../schema/event-schema';
+import { type ClickCommand, enteredCommand } from '../schema/event-schema';
 
 /** Values of the `who` input. `person` and `pool` are prefixes, followed by an ID. */
 export const WHO = { next: 'next', person: 'person:', pool: 'pool:' } as const;
@@ -19,7 +19,7 @@ export const ALL_ITEMS = 'all';
 
 /** The queued form of a Slack command. */
 export const queuedCommandSchema = z.object({
-  ...clickCommand.shape,
+  ...enteredCommand.shape,
   /** For a bundle, the assignments that the command applies to, each with its own round. */
   members: z.optional(z.array(z.object({ id: z.string(), round: z.number() }))),
 });

@@ -32,10 +32,10 @@ export async function reportResults(deps: ResultsDeps, processed: readonly Proce
       const logFields = { record: record.id, ...logFieldsOf(record.state) };
       log.info('command-applied', { ...logFields, command: command.type, id, correlation, via: 'slack' });
     }
-    if (command.inBundle === undefined) await answers.confirm(click, confirmation(command, state.item.key));
+    if (command.clickedBundle === undefined) await answers.confirm(click, confirmation(command, state.item.key));
     else {
-      await updateBundle(deps, command.inBundle, records);
-      await answerForBundle(deps, command.inBundle, click).catch((error: unknown) =>
+      await updateBundle(deps, command.clickedBundle, records);
+      await answerForBundle(deps, command.clickedBundle, click).catch((error: unknown) =>
         log.warn('answer-lost', describeError(error)),
       );
     }

@@ -23,7 +23,7 @@ import { dueAt, dueTimesOf, IMMEDIATELY, isWatched } from '../core/waiting/due';
 import type { Assignment } from '../schema/assignment-schema';
 import type { AssignmentEvent, ClickCommand } from '../schema/event-schema';
 import { assignmentRecord } from '../schema/record-schema';
-import { upgradeAssignment } from './upgrade';
+import { upgrade } from './upgrade';
 
 /**
  * How assignments are stored and found. Each is in exactly one list (`listOf`), which can be queried for the whole
@@ -67,9 +67,8 @@ export const assignmentCodec: Codec<Assignment, AssignmentEvent, ClickCommand> =
   logFieldsOf,
 
   parse(value) {
-    const { version, data } = readOrThrow(assignmentRecord, value, 'stored assignment');
-    const { sequence, owed: outbox, submitted, pausedUntil, commands } = data;
-    const state = upgradeAssignment(data.assignment, data.v);
+    const { version, data } = readOrThrow(assignmentRecord, upgrade(value), 'stored assignment');
+    const { sequence, assignment: state, owed: outbox, submitted, pausedUntil, commands } = data;
     return { id: assignmentId(state.item.id), version, sequence, state, outbox, submitted, pausedUntil, commands };
   },
 
@@ -82,7 +81,7 @@ export const assignmentCodec: Codec<Assignment, AssignmentEvent, ClickCommand> =
     since: sortKeyOf(state),
     dueAt: nextLookAt({ state, submitted, pausedUntil }),
     owedSince: outbox[0]?.at ?? 0,
-    data: { v: 5, sequence, assignment: state, owed: outbox, submitted, pausedUntil, commands },
+    data: { v: 6, sequence, assignment: state, owed: outbox, submitted, pausedUntil, commands },
   }),
 };
 

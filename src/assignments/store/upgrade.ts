@@ -1,44 +1,46 @@
+import { asRecord } from '../../base/shared/parse';
 import { IMMEDIATELY } from '../core/waiting/due';
-import type { Assignment } from '../schema/assignment-schema';
+import { type EarlierAssignment, type EarlierRecord, earlierRecord } from './earlier-record';
 
-/**
- * Converts a stored assignment to the current format, so that the core knows only that one. It runs on every read, and
- * the next write stores the result. A conversion wakes no one, and lets no paging end.
- */
-
-type Release = NonNullable<Assignment['released']>;
+type Release = NonNullable<EarlierAssignment['released']>;
 
 /** Each function converts from the format before its own. Formats 2 and 4 only added members. */
 const CONVERSIONS = [
-  { format: 3, convert: toFormat3 },
-  { format: 5, convert: withChosenPool },
+  // Members were added within format 2, so a row can have any of these already.
+  { format: 3, convert: inAssignment(withUrgentState, withPlaceOfRelease, withTargets, withUnstarted) },
+  { format: 5, convert: inAssignment(withChosenPool) },
+  // Formats 3 to 5 rewrote older rows without these members, so any of their rows may lack them.
+  { format: 6, convert: inAssignment(withRotaFlag, withPageTimes, withAcceptTime) },
+  { format: 6, convert: withBundleNames },
 ] as const;
 
-export const upgradeAssignment = (assignment: Assignment, storedFormat: number): Assignment =>
-  CONVERSIONS.filter(({ format }) => format > storedFormat).reduce((state, { convert }) => convert(state), assignment);
-
-/** Members were added within format 2, so a row can have any of these already. */
-function toFormat3(assignment: Assignment): Assignment {
-  return [withUrgentState, withPlaceOfRelease, withTargets, withUnstarted].reduce(
-    (state, convert) => convert(state),
-    assignment,
-  );
+/**
+ * Converts a stored row to the present format, before `assignmentRecord` parses it. This runs on every read, and the
+ * next write stores the result. A row that is present, newer, or damaged is returned as it is. A conversion wakes no
+ * one, and lets no paging end.
+ */
+export function upgrade(row: unknown): unknown {
+  const { data } = asRecord(row);
+  const due = CONVERSIONS.filter(({ format }) => format > Number(asRecord(data).v));
+  const earlier = due.length === 0 ? undefined : earlierRecord.safeParse(data).data;
+  if (earlier === undefined) return row;
+  return { ...asRecord(row), data: due.reduce((record, { convert }) => convert(record), earlier) };
 }
 
-/** In a hand-over, a chosen pool can't be told from the next person. Other requests have a pool only if it was chosen. */
-function withChosenPool(assignment: Assignment): Assignment {
-  const { search } = assignment;
-  const isChosen = search?.cause === 'asked' && search.pool !== undefined && !search.isFallback;
-  return isChosen ? { ...assignment, search: { ...search, isPoolChosen: true } } : assignment;
+function inAssignment(...conversions: readonly ((assignment: EarlierAssignment) => EarlierAssignment)[]) {
+  return (record: EarlierRecord): EarlierRecord => ({
+    ...record,
+    assignment: conversions.reduce((assignment, convert) => convert(assignment), record.assignment),
+  });
 }
 
 /** What was being paged goes on. Other on-call work gets its state at the router's next read, which wakes no one. */
-function withUrgentState(assignment: Assignment): Assignment {
+function withUrgentState(assignment: EarlierAssignment): EarlierAssignment {
   if (assignment.urgent !== undefined || !wasPaged(assignment)) return assignment;
   return { ...assignment, urgent: { state: 'unanswered' } };
 }
 
-function wasPaged({ routing, search }: Assignment): boolean {
+function wasPaged({ routing, search }: EarlierAssignment): boolean {
   if (routing?.isOnCall !== true || search === undefined || search.cause === 'unattended') return false;
   if (search.paging !== undefined) return true;
   const restsInOtherPool = search.phase.type === 'waiting' && search.pool !== undefined;
@@ -46,7 +48,7 @@ function wasPaged({ routing, search }: Assignment): boolean {
 }
 
 /** A release through Baton always came with a write. A search takes back only what was done in Jira. */
-function withPlaceOfRelease(assignment: Assignment): Assignment {
+function withPlaceOfRelease(assignment: EarlierAssignment): EarlierAssignment {
   const { released, search, write } = assignment;
   if (released !== undefined && write === undefined) return { ...assignment, released: asRemovalInJira(released) };
   if (search?.release === undefined) return assignment;
@@ -60,16 +62,54 @@ function asRemovalInJira(release: Release): Release {
 }
 
 /** Without a list of its writes, Baton may have written anyone whom it asked. */
-function withTargets(assignment: Assignment): Assignment {
+function withTargets(assignment: EarlierAssignment): EarlierAssignment {
   const { targets, asks } = assignment;
   if (targets !== undefined || asks.length === 0) return assignment;
   return { ...assignment, targets: [...new Set(asks.map(({ to }) => to))] };
 }
 
 /** `unstarted` came with the status ID. Work that no one has can't have started, whatever its status says. */
-function withUnstarted(assignment: Assignment): Assignment {
+function withUnstarted(assignment: EarlierAssignment): EarlierAssignment {
   const { item, holder, unstarted = {} } = assignment;
   const isPastToDo = item.progress !== 'to-do' && item.progress !== 'closed';
   const lacksMark = item.status === undefined && isPastToDo && (holder ?? item.assignee) === undefined;
   return lacksMark ? { ...assignment, unstarted } : assignment;
+}
+
+/** In a hand-over, a chosen pool can't be told from the next person. Other requests have a pool only if it was chosen. */
+function withChosenPool(assignment: EarlierAssignment): EarlierAssignment {
+  const { search } = assignment;
+  const isChosen = search?.cause === 'asked' && search.pool !== undefined && !search.isFallback;
+  return isChosen ? { ...assignment, search: { ...search, isPoolChosen: true } } : assignment;
+}
+
+/** An offer to the person on call always followed the rotation. */
+function withRotaFlag(assignment: EarlierAssignment): EarlierAssignment {
+  const { search } = assignment;
+  if (search?.phase.type !== 'offered' || search.phase.why !== 'on-call') return assignment;
+  return { ...assignment, search: { ...search, phase: { ...search.phase, isByRota: true } } };
+}
+
+/** A page without a time counts from the last read, so that only a later transition in Jira accepts it. */
+function withPageTimes(assignment: EarlierAssignment): EarlierAssignment {
+  const { search, item } = assignment;
+  if (search?.paging === undefined) return assignment;
+  const pages = search.paging.pages.map((page) => ({ ...page, askedAt: page.askedAt ?? item.updatedAt + 1 }));
+  return { ...assignment, search: { ...search, paging: { ...search.paging, pages } } };
+}
+
+/** Misplaced work had no time to accept, and was due at once. */
+function withAcceptTime(assignment: EarlierAssignment): EarlierAssignment {
+  const { holder } = assignment;
+  if (holder?.belongsTo === undefined || holder.belongsTo.dueAt !== undefined) return assignment;
+  return { ...assignment, holder: { ...holder, belongsTo: { ...holder.belongsTo, dueAt: IMMEDIATELY } } };
+}
+
+/** A click's `clickedBundle` was called `inBundle`, and its `assigneeBundle` was called `bundle`. */
+function withBundleNames(record: EarlierRecord): EarlierRecord {
+  const submitted = record.submitted?.map(({ command: { inBundle, bundle, ...command }, ...click }) => ({
+    ...click,
+    command: { ...command, clickedBundle: inBundle, assigneeBundle: bundle },
+  }));
+  return { ...record, submitted };
 }

@@ -14,9 +14,6 @@ import { nextAtWork, type Team } from './team';
  * rule's fallback pool. A member has a `layer` (their position among those on call) only while they are on call.
  */
 
-/** Whether the person was asked for being on call, not for being at work. Without the flag, `why` tells. */
-const isByRota = (offer: Offer): boolean => offer.isByRota ?? offer.why === 'on-call';
-
 const ifBefore = (until: Instant, at: Instant): Instant | undefined => (at < until ? at : undefined);
 
 /** Records whether the chosen person is on duty, and when their shift ends or their absence begins. */
@@ -45,13 +42,13 @@ function watchOffer(
   teams: ReadonlyMap<string, Team>,
 ): AssignmentTransition {
   const { leavesAt = NEVER } = member;
-  const isOnDuty = isByRota(phase) ? member.layer !== undefined : member.isWorking;
+  const isOnDuty = phase.isByRota ? member.layer !== undefined : member.isWorking;
   // The offer stays due until `passOnAfterShift` has looked for a colleague.
   if (!isOnDuty) {
     const shiftEndsAt = phase.isResting ? phase.shiftEndsAt : Math.min(phase.shiftEndsAt ?? NEVER, transition.at);
     return setSearch(transition, { phase: { ...phase, isResting: true, shiftEndsAt, checkAt: transition.at } });
   }
-  const shiftEndsAt = ifBefore(phase.until, team.dutyEndsAt(phase.to, isByRota(phase)));
+  const shiftEndsAt = ifBefore(phase.until, team.dutyEndsAt(phase.to, phase.isByRota === true));
   const checkAt = ifBefore(phase.until, Math.min(leavesAt, shiftEndsAt ?? NEVER));
   // Only the offer's wording depends on this: it warns that the offer may move on when the shift ends.
   const mayMove =
@@ -73,7 +70,7 @@ function hasColleagueOnDuty(
   teams: ReadonlyMap<string, Team>,
   at: Instant,
 ): boolean {
-  const isOnCall = isByRota(offer);
+  const isOnCall = offer.isByRota === true;
   if (isOnCall && ownTeam.members.some(({ id, layer }) => id === offer.to && layer !== undefined)) return false;
   const backAt = isOnCall ? offer.until : nextAtWork(ownTeam, offer.to);
   return [...teams.values()].some((teamNow) => {

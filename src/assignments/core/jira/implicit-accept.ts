@@ -58,7 +58,7 @@ function askedSince(assignment: Assignment, person: AccountId): Instant {
   const unseenFrom = item.updatedAt + 1;
   if (assignment.holder?.id === person && mayHolderSayYes(assignment)) return Math.min(offer?.at ?? NEVER, unseenFrom);
   if (offer?.to === person) return offer.at;
-  if (page !== undefined) return page.askedAt ?? unseenFrom;
+  if (page !== undefined) return page.askedAt;
   if (mayStillSayYes(assignment, person)) return unseenFrom;
   // A lead can accept implicitly only during paging, which repeats an unanswered on-call question.
   const isLeadAsked = escalation !== undefined && leadsOf(routing).includes(person);

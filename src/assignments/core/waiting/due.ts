@@ -90,7 +90,7 @@ export function dueTimesOf(assignment: Assignment): readonly DueTime[] {
   const { holder, attention } = assignment;
   if (holder === undefined || waitsForOthers(assignment)) return [];
   const breachAt = attention?.sla?.dueAt;
-  const acceptBy = holder.belongsTo && (holder.belongsTo.dueAt ?? IMMEDIATELY);
+  const acceptBy = holder.belongsTo?.dueAt;
   return [
     { key: START_KEY, at: startDueAt(assignment) },
     { key: `sla ${breachAt}`, at: breachAt },

@@ -42,11 +42,11 @@ const INPUT_BY_REFUSAL: Partial<Record<AssignmentRefusal, string>> = {
 export function toRefusedClick(
   code: AssignmentRefusal,
   assignment: Assignment | undefined,
-  { by, reason, inBundle }: ClickCommand,
+  { by, reason, clickedBundle }: ClickCommand,
 ): RefusedClick {
   if (assignment === undefined) return refusedBy('message-unknown');
   const text = refusalText(code, assignment, by);
-  const isOneOfMany = inBundle !== undefined && INPUT_BY_REFUSAL[code] === undefined;
+  const isOneOfMany = clickedBundle !== undefined && INPUT_BY_REFUSAL[code] === undefined;
   return {
     code,
     text: toSentence(

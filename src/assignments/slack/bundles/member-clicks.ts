@@ -1,8 +1,6 @@
 import type { Ports } from '../../../base/ports';
 import { hasSubmissions } from '../../../base/runtime/stored-clicks';
-import type { Submission } from '../../../base/runtime/submission';
-import { clickedIn } from '../../../base/runtime/submission';
-import type { AccountId } from '../../../base/shared/brand';
+import { clickedIn, type Submission } from '../../../base/runtime/submission';
 import { describeError, UnreadableError } from '../../../base/shared/errors';
 import { inParallelUpTo, inSequence } from '../../../base/shared/parallel';
 import { err, ok } from '../../../base/shared/result';
@@ -10,7 +8,9 @@ import type { LateAnswers } from '../../../messaging/bridge/clicks/late-answers'
 import type { ClickOutcome, RefusedClick } from '../../../messaging/bridge/engine';
 import { REPLACED } from '../../../messaging/bridge/words';
 import { nomineeOf } from '../../core/assignment';
+import { nextRoundOf } from '../../core/transition';
 import { toRefusedClick } from '../../notify/slack/answers';
+import type { ClickCommand } from '../../schema/event-schema';
 import { createAssignmentQueries, type StoredAssignment } from '../../store/store';
 import type { AssignmentClickDeps } from '../engine';
 import { type QueuedCommand, resolveChosenAccount } from '../queued-commands';
@@ -35,75 +35,72 @@ export const TOO_LATE: RefusedClick = {
 /**
  * Copies a click on a bundle, such as "Accept all", to its members: the assignments that it lists. Each of them then
  * checks the click like one on a message of its own.
+ *
+ * A click on a few members is copied at once. Any other is stored with the bundle, and forwarded by its relay or by the
+ * router. Both may do that at the same time: every copy keeps the click's ID, so a member takes it only once.
  */
 export function createMemberClicks(deps: MemberClickDeps) {
   const { assignments, people, answers, store, clock, log, ids, queue } = deps;
   const { records, create } = createBundles(deps);
   const submit = createClickSubmit(assignments, clock);
 
+  /** Stores the click with each member, so that the member can't time out before the click is checked. */
+  async function submitToMembers(
+    clickedBundle: string,
+    { members = [], ...entered }: QueuedCommand,
+    received: Omit<Submission<unknown>, 'by' | 'command'>,
+  ): Promise<ClickOutcome> {
+    const rounds = new Map(members.map(({ id, round }) => [id, round]));
+    // If the colleague can't be looked up now, each member's check does that, and waits as long as it takes.
+    const resolved = await resolveChosenAccount(entered, people.trust).catch((error: unknown) => {
+      log.warn('clicks-postponed', { record: clickedBundle, ...describeError(error) });
+      return ok(entered);
+    });
+    const stored = await createAssignmentQueries(store).loadMany([...rounds.keys()]);
+    if (!resolved.ok) return err(toRefusedClick(resolved.error, stored[0]?.state, entered));
+
+    const assigneeBundles = await createAssigneeBundles(resolved.value, stored);
+    // A copy has the round of its member's own ask, so that it is refused if that ask has ended.
+    const copyFor = (id: string): ClickCommand => ({
+      ...resolved.value,
+      round: rounds.get(id) ?? entered.round,
+      clickedBundle,
+      assigneeBundle: assigneeBundles.get(id),
+    });
+    // A member that refuses at once stores nothing, so the other copies carry the count for the final answer.
+    const refusing = stored.filter(({ id, state }) => refusalOfClick(state, copyFor(id)) !== undefined);
+    const leftOut = refusing.length === 0 ? undefined : refusing.length;
+    const outcomes = await inParallelUpTo(MAX_AT_ONCE, stored, (current) =>
+      submit(current.id, { ...received, by: entered.by, command: { ...copyFor(current.id), leftOut } }, { current }),
+    );
+
+    const saved = outcomes.find((outcome) => outcome.ok);
+    if (saved === undefined) return err({ ...refusalOfAll(outcomes), written: entered.reason });
+    const idsToCheck = stored.filter((_, index) => outcomes[index]?.ok).map(({ id }) => id);
+    return ok({ ...saved.value, queueCheck: (clicked) => assignments.queueCheck(idsToCheck, clicked) });
+  }
+
   /**
-   * Creates a bundle for each person to whom the lead assigns many work items at once. Returns the bundle ids by
+   * Creates a bundle for each person to whom the lead assigns many work items at once. Returns the bundles' IDs by
    * assignment.
    */
   async function createAssigneeBundles(
-    { type, by, to: chosen, other }: QueuedCommand,
+    { type, by, to: chosen, other: unresolvedSlackUser }: ClickCommand,
     selected: readonly StoredAssignment[],
   ): Promise<ReadonlyMap<string, string>> {
     const bundleIds = new Map<string, string>();
-    // `other` is a chosen Slack user whose account isn't known yet.
-    if (type !== 'assign' || other !== undefined) return bundleIds;
-    const assigneeOf = ({ state }: StoredAssignment): AccountId | undefined => chosen ?? nomineeOf(state);
-    for (const to of new Set(selected.map(assigneeOf))) {
-      // The new ask's round will be the sequence number of the assignment's next event.
-      const members = selected
-        .filter((assignment) => assigneeOf(assignment) === to)
-        .map(({ id, sequence }) => ({ id, round: sequence + 1 }));
-      if (to === undefined || to === by || members.length <= SINGLE_ASKS) continue;
+    if (type !== 'assign' || unresolvedSlackUser !== undefined) return bundleIds;
+    // Without a chosen person, the lead confirms each work item's suggestion.
+    for (const [to, assigned] of Map.groupBy(selected, ({ state }) => chosen ?? nomineeOf(state))) {
+      if (to === undefined || to === by || assigned.length <= SINGLE_ASKS) continue;
       const id = ids.next('bdl');
+      // The asks don't exist yet. Once they do, the bundle's `updateStages` takes over their real rounds.
+      const members = assigned.map((stored) => ({ id: stored.id, round: nextRoundOf(stored) }));
       await create({ id, kind: 'assigned', to, members });
       await queue.push('relay', { id }, RELAY_DELAY_SECONDS);
       for (const member of members) bundleIds.set(member.id, id);
     }
     return bundleIds;
-  }
-
-  /** Stores the click with each member, so that the member can't time out before the click is checked. */
-  async function submitToMembers(
-    inBundle: string,
-    { members = [], ...command }: QueuedCommand,
-    received: Omit<Submission<unknown>, 'by' | 'command'>,
-  ): Promise<ClickOutcome> {
-    const rounds = new Map(members.map(({ id, round }) => [id, round]));
-    // If the colleague can't be looked up now, each member's check does that, and waits as long as it takes.
-    const resolved = await resolveChosenAccount(command, people.trust).catch((error: unknown) => {
-      log.warn('clicks-postponed', { record: inBundle, ...describeError(error) });
-      return ok(command);
-    });
-    const stored = await createAssignmentQueries(store).loadMany([...rounds.keys()]);
-    if (!resolved.ok) return err(toRefusedClick(resolved.error, stored[0]?.state, command));
-    const bundleIds = await createAssigneeBundles(resolved.value, stored);
-    const commandFor = (id: string) => ({
-      ...resolved.value,
-      // `round` identifies the member's ask. `inBundle` was clicked, and `bundle` will notify the new assignee.
-      round: rounds.get(id) ?? command.round,
-      inBundle,
-      bundle: bundleIds.get(id),
-    });
-    // Each copy carries the number of members that refuse at once, so that the final answer can mention them.
-    const refusing = stored.filter(({ id, state }) => refusalOfClick(state, commandFor(id)) !== undefined);
-    const leftOut = refusing.length === 0 ? undefined : refusing.length;
-    const outcomes = await inParallelUpTo(MAX_AT_ONCE, stored, (current) =>
-      submit(current.id, { ...received, by: command.by, command: { ...commandFor(current.id), leftOut } }, { current }),
-    );
-
-    const refusals = outcomes.flatMap((outcome) => (outcome.ok ? [] : [outcome.error]));
-    const saved = outcomes.find((outcome) => outcome.ok);
-    if (saved === undefined) {
-      const personalRefusal = refusals.find(({ forEveryone }) => !forEveryone);
-      return err({ ...(personalRefusal ?? TOO_LATE), written: command.reason });
-    }
-    const idsToCheck = stored.filter((_, index) => outcomes[index]?.ok).map(({ id }) => id);
-    return ok({ ...saved.value, queueCheck: (clicked) => assignments.queueCheck(idsToCheck, clicked) });
   }
 
   /** Passes on the clicks that are stored with the bundle. Running it twice changes nothing. */
@@ -147,6 +144,12 @@ export function createMemberClicks(deps: MemberClickDeps) {
   }
 
   return { submitToMembers, forwardClicks, forwardClicksToMembers };
+}
+
+/** If every member refuses, the person hears a refusal that is about them, or else that they are too late. */
+function refusalOfAll(outcomes: readonly ClickOutcome[]): RefusedClick {
+  const refusals = outcomes.flatMap((outcome) => (outcome.ok ? [] : [outcome.error]));
+  return refusals.find(({ forEveryone }) => !forEveryone) ?? TOO_LATE;
 }
 
 export type MemberClicks = ReturnType<typeof createMemberClicks>;
