@@ -23,8 +23,8 @@ const report = z.object({
   notice: z.number(),
   line: z.string(),
   isQueued: z.optional(z.literal(true)),
-  /** When the notice got its number. Missing if it was never recorded. */
-  reportedAt: z.optional(z.number()),
+  /** When the notice got its number. Only in format 1 and earlier (no longer written), it is missing. */
+  reportedAt: z._default(z.number(), 0),
 });
 type Report = z.output<typeof report>;
 
@@ -82,7 +82,7 @@ function withReports<Stored extends { lastNotice: number; reports: Report[] }>(
   now: Instant,
 ): Stored {
   const kept = stored.reports.filter(
-    ({ setting, reportedAt = 0 }) =>
+    ({ setting, reportedAt }) =>
       reportedAt > startedAt || unchecked.some((id) => setting === id || setting.startsWith(`${id}:`)),
   );
   const formerOf = ({ id }: SettingWithNames): Report | undefined =>

@@ -51,10 +51,17 @@ const cycle = z.object({
 });
 type Cycle = z.output<typeof cycle>;
 
+/** Only in format 1 and earlier (no longer written), a finished cycle lacks `last`. Its start stands in for its end. */
+function withLastReport(stored: Cycle): Cycle {
+  const { last, phase, startedAt } = stored;
+  const lacksReport = last === undefined && phase === 'done' && startedAt > 0;
+  return lacksReport ? { ...stored, last: { finishedAt: startedAt } } : stored;
+}
+
 const storedCycle = defineDocument({
   entity: 'lease',
   key: 'personal-data',
-  schema: cycle,
+  schema: z.pipe(cycle, z.transform(withLastReport)),
   initial: { v: 1, startedAt: 0, phase: 'done', codes: {} },
 });
 
@@ -114,7 +121,7 @@ export function createPersonalData(deps: Deps): PersonalData {
       startedAt: clock.now(),
       phase: 'report',
       codes: {},
-      last: lastReportOf(data),
+      last: data.last,
     });
   }
 
@@ -232,7 +239,7 @@ export function createPersonalData(deps: Deps): PersonalData {
   async function view(): Promise<PersonalDataView> {
     const { data } = await storedCycle.load(store);
     const since = data.erasingSince ?? data.startedAt;
-    return { last: lastReportOf(data), isOverdue: data.phase !== 'done' && clock.now() - since > OVERDUE_MS };
+    return { last: data.last, isOverdue: data.phase !== 'done' && clock.now() - since > OVERDUE_MS };
   }
 
   async function eraseAddress(person: ExternalId): Promise<boolean> {
@@ -253,14 +260,10 @@ export function createPersonalData(deps: Deps): PersonalData {
     if (current.phase === 'report') return current;
     const fromFirstRow = { phase: 'erase', after: undefined } as const;
     if (current.phase !== 'done') return { ...current, ...fromFirstRow };
-    return { ...current, erasingSince: clock.now(), last: lastReportOf(current), ...fromFirstRow };
+    return { ...current, erasingSince: clock.now(), ...fromFirstRow };
   }
 
   return { startOrResume, runStep, view, eraseAddress };
 }
-
-/** If a finished cycle has no `last`, its start stands in for its end. */
-const lastReportOf = ({ last, phase, startedAt }: Cycle): Cycle['last'] =>
-  last ?? (phase === 'done' && startedAt > 0 ? { finishedAt: startedAt } : undefined);
 
 const reportedKeyOf = (account: AccountId): string => `reported:${createHash('sha256').update(account).digest('hex')}`;

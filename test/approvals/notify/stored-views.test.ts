@@ -3,7 +3,7 @@ import { approvalView, redactIfOutside } from '../../../src/approvals/notify/hid
 import { waitingView } from '../../../src/approvals/notify/inbox';
 import { approvalCodec } from '../../../src/approvals/store/store';
 import { assignmentView } from '../../../src/assignments/core/view';
-import { assignmentRecord } from '../../../src/assignments/schema/record-schema';
+import { assignmentCodec } from '../../../src/assignments/store/store';
 import { toExternalId } from '../../../src/base/shared/brand';
 import { readLines } from '../../stored/fixtures';
 
@@ -13,7 +13,7 @@ const lines = ['busy', 'notices', 'running', 'upgrade', 'waiting'].flatMap((name
 const rowsOf = (entity: string) =>
   lines.flatMap((line) => ('entity' in line && line.entity === entity ? [line.value] : []));
 const approvals = rowsOf('approval').map((row) => approvalCodec.parse(row).state);
-const assignments = rowsOf('assignment').map((row) => assignmentRecord.parse(row).data.assignment);
+const assignments = rowsOf('assignment').map((row) => assignmentCodec.parse(row).state);
 
 describe.each(['no', 'unknown'] as const)('stored records, if access is "%s"', (access) => {
   it('removes the names of an approval’s subject', () => {

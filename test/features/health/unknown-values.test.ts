@@ -22,7 +22,7 @@ function givenReports() {
     clock.advance(1_000);
     return reportUnknownValues(deps, { settings, unchecked, startedAt: startedAt ?? clock.now() });
   }
-  return { clock, notices, report };
+  return { clock, notices, report, store: services.store };
 }
 
 describe('an unknown value', () => {
@@ -56,6 +56,17 @@ describe('an unknown value', () => {
     await report([broken('def-1')]);
 
     expect(notices.size).toBe(1);
+  });
+
+  it('counts a stored report without a time as older than any run', async () => {
+    const { notices, report, store } = givenReports();
+    const reports = [{ setting: 'def-1', values: [], notice: 1, line: 'Dome', isQueued: true }];
+    await store.createEntity('lease', 'unknown-values', { version: 1, data: { v: 1, lastNotice: 1, reports } });
+
+    await report([sound('def-1')]);
+
+    expect(await store.getEntity('lease', 'unknown-values')).toMatchObject({ data: { reports: [] } });
+    expect(notices.size).toBe(0);
   });
 
   it('is reported again if it returns after a repair', async () => {

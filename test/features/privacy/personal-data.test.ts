@@ -94,6 +94,16 @@ describe('the personal data report', () => {
     expect(await privacy.view()).toMatchObject({ last: { reported: 0, refused: 400 } });
   });
 
+  it('takes the start of a finished cycle for its end if the row has no other time', async () => {
+    const { store, privacy } = given();
+    store.seed('lease', 'personal-data', { version: 3, data: { v: 1, startedAt: 1_000, phase: 'done', codes: {} } });
+
+    const before = await privacy.view();
+    await privacy.startOrResume();
+
+    expect([before.last, (await privacy.view()).last]).toEqual([{ finishedAt: 1_000 }, { finishedAt: 1_000 }]);
+  });
+
   it('keeps the last finished report while the next is refused, and tries again daily', async () => {
     const { put, runDay, atlassian, privacy, clock } = given();
     await put('row', [ACTIVE]);
