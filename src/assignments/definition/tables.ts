@@ -231,7 +231,7 @@ export function createTables({ store, clock, correlation, jira, vocabulary, pool
     await retryOnConflict(`space ${projectId}`, async () => {
       const existing = await find(projectId);
       if (existing === undefined) return true;
-      // A row that lacks `testedFields` gets them here.
+      // Only in format 1 and earlier (no longer written), a row lacks `testedFields`. It gets them here.
       const testedFields =
         existing.space.testedFields ??
         fieldsTestedBy((await loadVersion(projectId, existing.space.tableVersion)).table.rules);

@@ -39,7 +39,7 @@ export const bundleMessageKey = ({ kind, to }: Pick<Ask, 'kind' | 'to'>): Planne
 /** `round` is the round in which the holder was chosen. */
 export const holderCommentKey = (round: number): PlannedNotification => ({ kind: 'outcome-comment', step: 0, round });
 
-/** A stored row may stand for a single failed write. Its round is then the record's sequence number. */
+/** Only in format 1 and earlier, each failed write has a row, whose round is the record's sequence number. */
 export const propertyWriteKey = (sequence: number): PlannedNotification => ({
   kind: 'state-property',
   step: 0,

@@ -106,6 +106,6 @@ export async function checkRefusalsEnded(
   if (isWaitingForWrite(state)) return false;
   const { notified, lastEnd } = (await refusalsIn(state.item.space).load(store)).data;
   if (notified.includes(id)) return false;
-  // A notice that the row doesn't list may never have been recorded there, so that alone doesn't end it.
+  // The row lists only the latest notices, so being left out doesn't end one.
   return isWrittenByBaton(state) || (lastEnd !== undefined && lastEnd.at >= createdAt);
 }

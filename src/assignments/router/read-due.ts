@@ -55,8 +55,8 @@ async function nextStepNeedsRead(run: RouterRun, assignment: Assignment): Promis
 }
 
 /**
- * `attention` holds the priority and SLA by which Baton watches held work. Work that lacks it is read once if it can
- * have a due time.
+ * `attention` holds the priority and SLA by which Baton watches held work. Only in format 2 and earlier, such
+ * work lacks it. It is read once if it can have a due time.
  */
 async function lacksUrgencyFacts(run: RouterRun, assignment: Assignment): Promise<boolean> {
   if (assignment.attention !== undefined || !isWatched(assignment)) return false;

@@ -128,7 +128,7 @@ const schedule = z.object({
   onCall: z.optional(z.object({ id, person: account, until: z.optional(instant), next: maybeAccount })),
   /** When the latest shifts ended, which tells whether a shift repeats yesterday's. */
   recentShifts: z.optional(z.array(z.object({ person: account, until: instant }))),
-  /** The turns that need no reminder any more. Undefined in a schedule from before there were reminders. */
+  /** The turns that need no reminder any more. Only in format 2 and earlier (no longer written), it can be missing. */
   knownTurns: z.optional(z.array(turn)),
   /** The shifts that messages have named since the last review. */
   announced: z.optional(z.array(shift)),

@@ -69,7 +69,7 @@ export const routedSpace = z.object({
   since: z.number(),
   tableVersion: z.number(),
   savedBy: z.pipe(z.string(), z.transform(toAccountId)),
-  /** It can be missing until the rules are next published. */
+  /** Only in format 1 and earlier (no longer written), it is missing until the rules are next published. */
   savedAt: z.optional(z.number()),
   /** Identifies the setup that published these rules, so that its repetition is recognized. */
   setupId: z.optional(z.string()),
@@ -79,7 +79,10 @@ export const routedSpace = z.object({
   doneStatuses: z.array(z.string()),
   /** The names of the priorities, the most urgent first. */
   priorities: z.array(z.string()),
-  /** Their IDs, in the same order. They can be missing until the next daily refresh. */
+  /**
+   * Their IDs, in the same order.
+   * Only in format 1 and earlier (no longer written), they are missing until the next daily refresh.
+   */
   priorityIds: z.optional(z.array(z.string())),
   /** The id of the "Flagged" field, which differs between sites. */
   flagField: z.optional(z.string()),
@@ -87,7 +90,10 @@ export const routedSpace = z.object({
   slaFields: z.optional(z.array(z.string())),
   /** Set if a rule tests an approval. */
   testsApprovals: z.optional(z.boolean()),
-  /** The fields that the rules test. They can be missing until the next daily refresh. */
+  /**
+   * The fields that the rules test.
+   * Only in format 1 and earlier (no longer written), they are missing until the next daily refresh.
+   */
   testedFields: z.optional(z.array(z.string())),
   /** For each field in a rule's condition, the version since which it has always been in one. Publishing sets it. */
   testedSince: z.optional(z.record(z.string(), z.number())),

@@ -28,7 +28,7 @@ const NOT_ENTERED_HERE = refused('You can end only an absence that a lead of thi
 export function isLeadsEntry({ pools, createdBy, person }: DelegationRule, { id, lead, space }: Pool): boolean {
   if (space !== undefined) return false;
   if (pools !== undefined) return pools.includes(id);
-  // An absence whose pools were never recorded is identified by its author.
+  // A lead who is an admin enters an absence for all pools, which is identified by its author.
   return createdBy === lead && createdBy !== person;
 }
 

@@ -60,7 +60,10 @@ export type Submission<C> = {
   readonly receivedAt: Instant;
   readonly by: PersonId;
   readonly command: C;
-  /** Missing if it was never recorded. A refusal is then sent as a notice. */
+  /**
+   * Without it, a refusal is sent as a notice. Erasing the sender removes it.
+   * Only in format 1 and earlier, an approval's click never had it.
+   */
   readonly answerTo?: ReplyTarget;
   /** Set once the check has been deferred, which the clicked message then says. */
   readonly isDelayed?: true;

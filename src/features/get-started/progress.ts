@@ -12,7 +12,7 @@ const schema = z.object({
   trial: z.optional(z.string()),
   /**
    * For each kind of subject, the last test whose writes arrived. It outlasts their notifications. Each start sets it.
-   * While it is missing, the decision alone passes the `trial`.
+   * Only in format 1 and earlier (no longer written), a `trial` comes without it, and its decision alone passes it.
    */
   passedTrials: z.optional(z.partial(z.object({ 'work-item': z.string(), page: z.string() }))),
 });

@@ -35,7 +35,7 @@ export type Failures = {
   loadRecent(): Promise<UnsentRows>;
   /** Recent failures, plus older ones that were never summarized because Baton couldn't run or send a summary. */
   loadReportable(): Promise<UnsentRows>;
-  /** Schedules another try for the failed writes among these rows that are stored as never due. */
+  /** Only in format 1 and earlier, a failed write is stored as never due. This schedules another try for those. */
   resumeWrites(dead: readonly Notification[]): Promise<void>;
   /** Sends each person one message covering the failures that weren't reported individually. */
   sendBundles(failed: readonly Notification[], send: SendAlert): Promise<void>;

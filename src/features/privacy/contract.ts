@@ -1,4 +1,4 @@
-/** The last weekly report that finished. The counts are missing if they were never recorded. */
+/** The last weekly report that finished. Only in format 1 and earlier (no longer written), it has no counts. */
 export type FinishedReport = { finishedAt: number; reported?: number; refused?: number; closed?: number };
 
 /** `isOverdue` is true if the current report has been running for so long that it is probably stuck. */

@@ -71,7 +71,7 @@ export function erasedRow<T>(entity: EntityName, row: T, codes: Codes): T {
   return withoutTypedAddresses(coded, codes, isComparedWithJira) as T;
 }
 
-/** The ID of a waiting or refused click that an earlier version stored names its sender's conversation with Baton. */
+/** Only in format 3 and earlier, the ID of a record's waiting or refused click names its sender's conversation. */
 const withHashedClickIds = <T>(row: T): T =>
   JSON.parse(JSON.stringify(row), (member, value: unknown) =>
     member === 'id' && typeof value === 'string' ? withoutSlackUser(value) : value,
@@ -93,7 +93,7 @@ async function eraseFormerLinks(store: Store, event: unknown): Promise<void> {
 }
 
 /**
- * Converts the IDs of a record's handled clicks, if an earlier version stored them with the Slack user. It converts
+ * Only in format 3 and earlier, the IDs of a record's handled clicks name the Slack user. This converts
  * everyone's, because nothing says whose account that user was, and the account may have been erased already.
  */
 export async function eraseClickSenders(store: ErasingStore, { entity, key, value }: WalkedRow): Promise<void> {

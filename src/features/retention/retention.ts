@@ -112,7 +112,7 @@ function isInUse(row: Notification, indexedDueAt: Instant | undefined): boolean 
   if (isInOutbox(row)) return true;
   // A wrong mark is tried without end, so its warning has to stay until it can say "No action needed".
   if (row.failure?.mark !== undefined && isShownInSlack(row) && !row.isResolved) return true;
-  // The sweep never finds a write that is stored as never due.
+  // Only in format 1 and earlier, a failed write is stored as never due, so the sweep never finds it.
   if (indexedDueAt === NEVER) return false;
   // A row with a delivery or update ahead is kept, unless that waits for Slack to be connected again.
   return (nextDueAt(row) ?? NEVER) < WHEN_CONNECTED;

@@ -215,7 +215,7 @@ function formerApp(connection: Connection, secrets: SlackSecrets, remedy: string
   return [{ about: connection.name, text, remedy }];
 }
 
-/** If a connection's scopes were never recorded, none are reported missing. */
+/** Only in format 1 and earlier, a connection has no scopes. None are then reported missing. */
 function ungrantedScopes(connection: Connection, reconnect: string): readonly SlackWarning[] {
   const { name: about, scopes } = connection;
   const missing = isUsable(connection) && scopes.length > 0 ? missingScopes(scopes) : [];

@@ -10,8 +10,9 @@ import { ok, type Result } from '../../base/shared/result';
 const webhookSchema = z.object({
   id: z.string(),
   name: z.string(),
-  /** The URL's origin. The full URL is in the secret that `urlKey` names. Until it has a key, this is the full URL. */
+  /** The URL's origin. The full URL is in the secret that `urlKey` names. */
   url: z.string(),
+  /** Only in format 1 and earlier (no longer written), it is missing, and `url` is the full URL. */
   urlKey: z.optional(z.string()),
   events: z.array(z.string()),
   isPaused: z.boolean(),

@@ -35,7 +35,7 @@ export const loadWithFullUrls = async (deps: Deps): Promise<readonly Webhook[]> 
     })),
   );
 
-/** Moves each URL that is still in its webhook's row to the secret store. */
+/** Only in format 1 and earlier (no longer written), a webhook's row has its URL. This moves it to the secret store. */
 export async function movePlainUrls(deps: Deps): Promise<void> {
   for (const { id, url, urlKey } of await loadWebhooks(deps.store)) {
     if (urlKey !== undefined) continue;

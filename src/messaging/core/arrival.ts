@@ -30,7 +30,7 @@ export function firstSentAt(request: Notification, others: readonly Notification
 export const isLeftToChannel = ({ progress }: Notification): boolean =>
   progress.status === 'suppressed' && progress.reason === TOLD_IN_CHANNEL;
 
-/** The send time is missing if it was never recorded, as for a post that was confirmed only by a click. */
+/** A post that was confirmed only by a click has no send time. */
 const sendTimeOf = ({ sent, createdAt }: Notification): Instant => sent?.at ?? createdAt;
 
 function isAccepted(row: Notification): boolean {
@@ -63,7 +63,7 @@ const hadWrongSlackUser = ({ misdelivered, former = [], directly }: Notification
 
 function peopleMentionedIn({ sent }: Notification): readonly string[] {
   if (sent === undefined) return [];
-  // If the mentions were never recorded, everyone named in the text counts as mentioned.
+  // Only in format 1 and earlier, a channel request lacks `mentioned`. Everyone named in its text then counts.
   return sent.mentioned ?? sent.text.flatMap((part) => (typeof part === 'string' ? [] : [part.person]));
 }
 

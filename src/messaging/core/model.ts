@@ -343,7 +343,7 @@ type RowListing = {
   readonly goesAlone?: true;
   /** Set if the row was sent in a list. `posted` is where that list was first posted in Slack. */
   readonly list?: { readonly size: number; readonly posted?: SlackPost['posted'] };
-  /** The key of the list whose line follows this row. If it was never recorded, the line stays as it is. */
+  /** The key of the list whose line follows this row. Only in format 1 and earlier, a Slack list's row lacks it. */
   readonly listedIn?: string;
 };
 

@@ -12,7 +12,10 @@ import type { Notification, PlannedNotification } from './model';
 
 type Row = PlannedNotification & Partial<Notification>;
 
-/** The round of requests that a message belongs to. Undefined for a reminder whose round was never recorded. */
+/**
+ * The round of requests that a message belongs to. Undefined for a reminder that isn't to one of the step's readers.
+ * Only in format 1 and earlier, any reminder can lack it.
+ */
 export const requestRoundOf = ({ kind, round, asking }: Row): number | undefined =>
   kind === 'reminder' ? asking : round;
 

@@ -72,7 +72,7 @@ function mayHaveArrived(row: Notification, { reason, fallback }: { reason: Reaso
   return lacksPostResult && mayHideAnAttempt(row);
 }
 
-/** Whether an earlier attempt may have gone unrecorded. A row may hold only the last attempt's result. */
+/** Whether an earlier attempt may have gone unrecorded. Only in format 1 and earlier, a row forgets such a post. */
 const mayHideAnAttempt = ({ recipient, slack, attempts }: Notification): boolean =>
   recipient !== undefined && !isExternal(recipient) && (slack !== undefined || attempts > 1);
 

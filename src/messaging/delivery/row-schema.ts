@@ -166,7 +166,7 @@ const rowSchema = z.object({ version: anyNumber, createdAt: anyNumber, data });
 export function parseRow(key: string, value: unknown): Notification {
   const { version, createdAt, data: stored } = readOrThrow(rowSchema, value, `stored notification ${key}`);
   const { v: _, approvalId: record, astray: misdelivered, isKept, ...rest } = stored;
-  // If `isKept` was never recorded, it is derived from the topic.
+  // Only in format 1 and earlier, `isKept` has to be derived from the topic.
   return { key, version, createdAt, ...rest, record, misdelivered, isKept: isKept ?? isKeptByTopic(stored.topic) };
 }
 

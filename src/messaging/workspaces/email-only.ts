@@ -18,7 +18,10 @@ export function endEmailOnly(secrets: SlackSecrets): SlackSecrets {
   return untilSlack === undefined ? secrets : { ...secrets, mechanism: untilSlack.former };
 }
 
-/** Finds a choice that is stored only with the progress of "Get started". The next change stores it in the secret. */
+/**
+ * Only in format 2 and earlier (no longer written), the secret lacks a choice that the progress of "Get started" has.
+ * The next change stores it in the secret.
+ */
 export async function loadEarlierEmailChoice(store: Store, secrets: SlackSecrets): Promise<SlackSecrets> {
   if (secrets.mechanism !== undefined || secrets.connections.length > 0) return secrets;
   const progressWithChoice = z.object({ data: z.object({ isEmailOnly: z.literal(true) }) });

@@ -59,7 +59,7 @@ export function checksumsOf(facts: SubjectFacts, tested: readonly string[]): Che
   // Jira translates some values, so their IDs are used where they exist.
   const valuesOf = (field: string) =>
     (isTranslated(field) ? facts[`id:field:${field}`] : undefined) ?? facts[`field:${field}`] ?? [];
-  // A stored match may have only the checksum of a list value's name, so that of its ID has a key of its own.
+  // The checksum of a list value's ID has a key of its own. Only in format 2 and earlier, a match lacks that key.
   const ofIds = tested.filter(mayHaveList).flatMap((field) => {
     const ids = facts[`id:field:${field}`];
     return ids === undefined ? [] : [[`${BY_ID}${field}`, checksum(ids)]];

@@ -42,7 +42,7 @@ export function remindOfTurns(
   );
   const running = turns.filter(({ from }) => from <= at);
   // `announceShift` tells the person on call, but not that they are a backup.
-  // Until `knownTurns` is first stored, no running turn is announced.
+  // Only in format 2 and earlier (no longer written), `knownTurns` is missing. No running turn is announced then.
   const started =
     schedule.knownTurns === undefined ? running : running.filter((turn) => !hasBackupShift(turn, coverage));
   const knownTurns = new Set([...alreadyKnown, ...started]);

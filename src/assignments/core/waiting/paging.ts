@@ -22,7 +22,7 @@ const MIN_GAP_MS = 5 * MINUTE_MS;
 const PAGE_EVERYONE_MS = 120 * MINUTE_MS + MIN_GAP_MS;
 const PAGE_LEAD_MS = DAY_MS + MIN_GAP_MS;
 const LEAD_GAP_MS = 60 * MINUTE_MS;
-/** Applies if the rule's time to accept was never recorded. */
+/** Only in format 2 and earlier, on-call routing lacks its rule's time to accept. */
 const DEFAULT_ACCEPT_MINUTES = 30;
 
 type Teams = ReadonlyMap<string, Team>;

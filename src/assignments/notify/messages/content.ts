@@ -36,7 +36,7 @@ export function withWorkItem(assignment: View<Assignment>, statement: WorkConten
   const subject = subjectIn(assignment);
   const link = assignment.closed?.isDeleted ? undefined : { url: subject.url, name: subject.key || subject.title };
   const { assignee, display } = assignment.item;
-  // An offer's text agrees with its small print. `display` can be missing until the next read.
+  // An offer's text agrees with its small print. Only in format 2 and earlier, `display` is missing.
   const { priority, type } = assignment.search?.demand?.brief ?? display ?? briefOf(assignment) ?? {};
   const fieldValues = {
     priority: phrase`${priority ?? ''}`,

@@ -137,6 +137,7 @@ function stateAfter(state: ItemState, event: AssignmentEvent): ItemState {
 function afterChoice(before: ItemState, { outcome, pool, why, isOnCall }: ResolvedEvent): ItemState {
   // A dry run gives the work to no pool, and takes it from none.
   if (outcome === 'shadow') return before.pool === undefined ? { milestonesLeft: [] } : before;
+  // Only in format 3 and earlier of an assignment, an event under an on-call rule lacks `isOnCall`.
   const state = { milestonesLeft: before.milestonesLeft, pool, isOnCall: isOnCall ?? why === 'on-call' };
   return outcome === 'assigned' ? markHeld(state) : state;
 }

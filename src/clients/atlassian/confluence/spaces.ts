@@ -89,7 +89,7 @@ export function confluenceSpaces(calls: ProductCalls) {
         },
       ),
 
-    /** Without `spaceId`, the space is looked up by its key. */
+    /** Only in format 2 and earlier, an approval has no `spaceId`. The space is then looked up by its key. */
     async isSpaceAdmin(spaceKey: string, spaceId?: string): Promise<boolean> {
       if (spaceId !== undefined) return administers(spaceId);
       const found = await find(calls.asUserIfVisible, 'key', spaceKey);

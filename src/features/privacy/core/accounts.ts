@@ -56,7 +56,7 @@ export const textsByClosedAccounts = (event: unknown, codes: Codes): readonly st
 
 /**
  * Erases what a closed account wrote. A stored click has its text in `command`, and the author's Slack user in
- * `answerTo`. If an earlier version stored the click, its ID has the Slack user too. `erasedRow` hashes the
+ * `answerTo`. Only in format 3 and earlier of its record, its ID has the Slack user too. `erasedRow` hashes the
  * rest of that ID.
  */
 function withoutAuthoredTexts(value: unknown, codes: Codes): unknown {

@@ -11,7 +11,10 @@ const ERASED = '[Erased with the account]';
 /** A message may truncate or reformat a text, so this many consecutive words from the text count as a quote. */
 const QUOTE_WORDS = 3;
 
-/** If an accepted hand-over names no author, `from` counts as one: the reason is by or about the former holder. */
+/**
+ * Only in format 1 and earlier of an assignment, an accepted hand-over names no author. `from` counts as one, because
+ * the reason is by or about the former holder.
+ */
 export function authorOf(value: unknown): unknown {
   const { writtenBy, by, from } = asRecord(value);
   return writtenBy ?? by ?? from;
@@ -37,8 +40,8 @@ export const withoutCopies = <T>(stored: T, text: string): T =>
   });
 
 /**
- * Whether the value is an unattributed copy of a reason. Without `writtenBy`, the next search and the accepted
- * hand-over have the reason, but not its author.
+ * Whether the value is an unattributed copy of a reason. Only in format 1 and earlier of an assignment, the next
+ * search and the accepted hand-over have the reason, but not its author.
  */
 function isUnattributedCopy(value: unknown): boolean {
   const { writtenBy, by, cause, how } = asRecord(value);

@@ -8,12 +8,12 @@ import { createHash } from 'node:crypto';
 /** `parts` are the workspace, the Slack user, and whatever tells their clicks apart. */
 export const toClickId = (...parts: readonly string[]): string => hashed(['slack', ...parts].join(':'));
 
-/** Earlier versions stored the parts themselves. Their erasure could have replaced the Slack user with `former`. */
+/** Only in format 3 and earlier, a record has the parts themselves. After an erasure, the Slack user is `former`. */
 const READABLE = /slack:[A-Z0-9]+:(?:[UW][A-Z0-9]+|former):/;
 
 export const isReadableClickId = (id: string): boolean => READABLE.test(id);
 
-/** Converts a click's ID that an earlier version stored, and leaves any other command's ID as it is. */
+/** Converts a click's readable ID, and leaves any other command's ID as it is. */
 export const withoutSlackUser = (id: string): string => (isReadableClickId(id) ? hashed(id) : id);
 
 const hashed = (text: string): string => `slack:${createHash('sha256').update(text).digest('hex').slice(0, 32)}`;

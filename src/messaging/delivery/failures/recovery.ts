@@ -122,7 +122,7 @@ export async function tryEarly(
 /** For one call. The sweep spreads their tries over a few minutes. */
 const MAX_RESUMED = 50;
 
-/** The sweep can't find a failed write that is indexed as never due. Storing it again makes it due. */
+/** Only in format 1 and earlier, a failed write is indexed as never due. Storing it again lets the sweep find it. */
 export async function resumeAbandonedWrites(
   { clock, notifications }: Pick<Deps, 'clock' | 'notifications'>,
   rows: readonly Notification[],

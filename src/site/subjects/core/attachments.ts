@@ -39,7 +39,7 @@ export const uploadedName = ({ name }: AttachedFile): string =>
 export function coveredBy(mark: string, files: Files): Files {
   const names = new Set(files.filter(({ id }) => id <= lastIdIn(mark)).map(uploadedName));
   const covered = files.filter((file) => names.has(uploadedName(file)));
-  // A stored mark may include the repeated pictures that were there when it was made.
+  // Only in format 2 and earlier, an approval's mark includes the repeated pictures of its time.
   const formerlyCovered = withRepeats(covered, lastIdIn(mark));
   return markOf(formerlyCovered) === mark ? formerlyCovered : covered;
 }

@@ -16,7 +16,10 @@ const FILES_CHANGED = 'An attachment was added, removed, or replaced.';
 
 export const isProse = (part: string): boolean => PROSE.has(part);
 
-/** Returns a name that can follow "the" in a sentence. If none was recorded, it shows the field's ID. */
+/**
+ * Returns a name that can follow "the" in a sentence.
+ * Only in format 1 and earlier, an approval's change has just the field's ID.
+ */
 export const partName = ({ part, name }: Pick<ContentChange, 'part' | 'name'>): string =>
   PROSE.get(part) ?? name ?? part.replace(/^customfield_/, 'custom field ');
 

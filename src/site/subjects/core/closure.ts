@@ -7,8 +7,8 @@ export type Closure = Pick<SubjectState, 'isClosed' | 'closedSince'>;
 export type Start = { readonly startedAt: Instant; readonly startedClosed?: true };
 
 /**
- * Whether the subject was closed after work started. Whether it was closed at the start may be unrecorded, so
- * this also checks the product's closing date. If there is no date, it assumes that the subject was closed later.
+ * Whether the subject was closed after work started. Only in format 1 and earlier, an approval that started closed
+ * lacks `startedClosed`, so this also checks the product's closing date. Without a date, it counts as closed later.
  */
 export const isClosedAfter = ({ startedAt, startedClosed }: Start, { isClosed, closedSince }: Closure): boolean =>
   isClosed && !startedClosed && (closedSince === undefined || closedSince >= startedAt);

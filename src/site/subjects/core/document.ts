@@ -66,7 +66,7 @@ export type Passage = {
 export type ChangedLine = Passage & {
   /** The kind of change, as one of `RANKS`. */
   readonly rank: number;
-  /** The checksum that a stored line had when it was whole. Missing if it was never recorded. */
+  /** The checksum that a stored line had when it was whole. Only in format 2 and earlier, an approval lacks it. */
   readonly sum?: string;
   /** Set if it was added in place of the line before it. */
   readonly isReplacement?: boolean;

@@ -15,7 +15,10 @@ export type Subject = {
   readonly url: string;
   /** The key of its project or space. */
   readonly container: string;
-  /** The project or space ID, which survives a key change. It and `containerName` can be missing until the next read. */
+  /**
+   * The project or space ID, which survives a key change.
+   * Only in format 2 and earlier, an approval lacks it and `containerName` until the next read.
+   */
   readonly containerId?: string;
   /** The name of a page's space. */
   readonly containerName?: string;
@@ -224,9 +227,12 @@ export type Fingerprint = {
    */
   readonly numbers?: Readonly<Record<string, string>>;
   readonly scheme?: Scheme;
-  /** The digest without the implied parts, or else in the scheme `tree-1`, for approvals that stored such a one. */
+  /**
+   * The digest without the implied parts, or else in the scheme `tree-1`.
+   * Only in format 2 and earlier, an approval has such a digest to compare it with.
+   */
   readonly formerDigest?: string;
-  /** Distinguishes the two text schemes if there is no `scheme`. */
+  /** Only in format 2 and earlier, an approval has no `scheme`, and this tells the two text schemes apart. */
   readonly formatted?: boolean;
 };
 
