@@ -1,4 +1,5 @@
-import type { Blank, GALLERY } from '../../src/approvals/definition/gallery';
+import type { GALLERY } from '../../src/approvals/definition/gallery';
+import type { Blank } from '../../src/approvals/definition/gallery-entry';
 
 /** An answer for each kind of blank, except those whose value the example proposes. */
 export type Answers = Readonly<Record<Exclude<Blank['needs'], 'threshold'>, unknown>>;

@@ -1,33 +1,8 @@
 import { toAccountId } from '../../base/shared/brand';
-import { DEFAULT_CHANGES, DEFAULT_DEADLINE, DEFAULT_STEP, DEFAULT_TERMS } from '../../base/shared/steps/defaults';
+import { DEFAULT_CHANGES, DEFAULT_DEADLINE } from '../../base/shared/steps/defaults';
 import type { Condition } from '../../site/subjects/core/condition';
-import type { ApproverSource, Deadline, DefinitionDraft, StepDefinition, Terms } from '../core/definition';
-
-/** A value to fill in before the definition can be saved; `field` is its path. */
-export type Blank = {
-  readonly field: string;
-  /** The other paths that take the same answer. */
-  readonly copies?: readonly string[];
-  /** A `threshold` isn't empty: the example proposes one, which the admin should check. */
-  readonly needs:
-    | ('people' | 'person' | 'groups' | 'emails' | 'domains' | 'projects' | 'spaces')
-    | ('number-field' | 'list-field' | 'rows' | 'threshold');
-  readonly question: string;
-};
-
-type GalleryEntry = {
-  readonly key: string;
-  /** The fold that lists the entry, unless it is one of the first, which are cards. */
-  readonly group: 'pages' | 'service' | 'sign-offs';
-  readonly title: string;
-  /** A description of when to use this entry. */
-  readonly about: string;
-  readonly blanks: readonly Blank[];
-  readonly draft: DefinitionDraft;
-};
-
-const HOUR = 60;
-const DAY = 24 * HOUR;
+import type { ApproverSource, Terms } from '../core/definition';
+import { DAY, type GalleryEntry, group, HOUR, people, step, terms, workingDays } from './gallery-entry';
 
 /** An invalid account ID, so that the definition cannot be saved until a person is chosen. */
 const NOT_CHOSEN = toAccountId('');
@@ -35,35 +10,8 @@ const PEOPLE = { type: 'user', people: [] } as const;
 const GROUP: ApproverSource = { type: 'group', groups: [] };
 const EMAILS: ApproverSource = { type: 'external', emails: [] };
 
-const step = (name: string, asks: StepDefinition['asks'], more: Partial<StepDefinition> = {}): StepDefinition => ({
-  ...DEFAULT_STEP,
-  name,
-  asks,
-  quorum: { type: 'any' },
-  ...more,
-});
-
-const workingDays = (days: number, more: Partial<Deadline> = {}): Deadline => ({
-  ...DEFAULT_DEADLINE,
-  dueInMinutes: days * DAY,
-  ...more,
-});
-
-const terms = (more: Partial<Terms> = {}): Terms => ({ ...DEFAULT_TERMS, ...more });
-
 /** For the examples that don't approve the content: an edit is reported, and the decisions stand. */
 const ONLY_TELL: Terms['changes'] = { ...DEFAULT_CHANGES, onChange: 'tell' };
-
-const people = (index: number, question: string): Blank => ({
-  field: `steps[${index}].asks.people`,
-  needs: 'people',
-  question,
-});
-const group = (index: number, question: string): Blank => ({
-  field: `steps[${index}].asks.groups`,
-  needs: 'groups',
-  question,
-});
 
 const simple: GalleryEntry = {
   key: 'simple',

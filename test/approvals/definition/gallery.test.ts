@@ -1,7 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { DefinitionDraft } from '../../../src/approvals/core/definition';
 import { checkDefinition, type DefinitionFault } from '../../../src/approvals/definition/check-definition';
-import { type Blank, GALLERY } from '../../../src/approvals/definition/gallery';
+import { GALLERY } from '../../../src/approvals/definition/gallery';
+import type { Blank } from '../../../src/approvals/definition/gallery-entry';
 import { parseDraft } from '../../../src/approvals/schema/definition-draft';
 import { loadWorkingTime, type WorkingTime } from '../../../src/base/time/calendar';
 import { type Answers, fieldAnswers, filledIn } from '../../support/examples';
