@@ -159,6 +159,20 @@ it('keeps the manager while Slack is down, and follows a change at the next dail
   expect(await press('olga', 'approve')).toContain('The approval is complete');
 });
 
+it('refuses the reporter’s manager as a successor, whom a later step will ask', async () => {
+  const { story, approval } = await askOutsider('pat', {
+    step: { asks: { type: 'user', people: [PEOPLE.dev.accountId] }, outsiders: undefined },
+    later: [{ ...OUTSIDE_STEP, name: 'Later', asks: FROM_PROFILE }],
+    terms: { portal: true },
+    before: ({ sandbox }) =>
+      sandbox.slack.setManager({ team: TEAM, user: slackUser('eva'), manager: PEOPLE.cleo.slack }),
+  });
+  const places = [{ kind: 'approval', id: (await approval()).id }];
+  const handover = { person: PEOPLE.dev.accountId, to: PEOPLE.cleo.accountId, places };
+
+  expect(accepted(await story.admin('replacement/check', handover))).toEqual([{ obstacle: 'has-place' }]);
+});
+
 it('watches the field with the address, without listing it for external approvers', async () => {
   const asked = await askOutsider('pat', { terms: { changes: { onChange: 'mark' } } });
   const { form } = accepted(await asked.story.admin('definitions/get', { id: asked.definitionId }));

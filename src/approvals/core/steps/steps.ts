@@ -1,4 +1,5 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
+import { kindOf } from '../../../base/shared/steps/source-kinds';
 import type { StepDefinition } from '../definition';
 import { answersAsEditor } from '../editors/editor-answers';
 import type {
@@ -108,8 +109,7 @@ export const indexesOf = (steps: readonly Step[], matches: (step: Step) => boole
 export const isPassed = (step: Step | undefined) => step?.status === 'approved' || step?.status === 'left-out';
 
 /** Whether the definition or the requester names the approvers, rather than Jira or Confluence. */
-export const listsPeople = ({ asks }: Pick<StepDefinition, 'asks'>): boolean =>
-  asks.type === 'user' || asks.type === 'external' || asks.type === 'chosen';
+export const listsPeople = ({ asks }: Pick<StepDefinition, 'asks'>): boolean => kindOf(asks).found === 'listed';
 
 /** A lookup is needed unless the definition lists the approvers, and none may be excluded, replaced, or an outsider. */
 export const needsLookup = (step: Pick<StepDefinition, 'asks' | 'exclude' | 'instead' | 'outsiders'>) =>
