@@ -9,7 +9,7 @@ import { stateOf, taskOf } from '../../static/app/src/all-approvals/list/row-tex
 import { headlineOf, rowsOf } from '../../static/app/src/all-approvals/times/rows';
 import { saveCsv } from '../../static/app/src/lists/export';
 import { allApprovalsTexts, bulkTexts } from '../../static/app/src/texts/all-approvals';
-import { definitionTexts } from '../../static/app/src/texts/definitions';
+import { definitionListTexts } from '../../static/app/src/texts/definition-list';
 import { listTexts } from '../../static/app/src/texts/lists';
 import { stepTimesTexts } from '../../static/app/src/texts/step-times';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../support/builders';
@@ -33,7 +33,7 @@ it.each([
   [{ count: 3, isCut: true }, ['3 or more', '3+ open', '3+']],
   [{ count: 0, isCut: true }, ['Show list', 'Show list', undefined]],
 ])('shows the count %o only if it is known, for a definition, a step, and a list', ({ count, isCut }, shown) => {
-  const labels = [definitionTexts.list.openCount, stepTimesTexts.open, listTexts.count];
+  const labels = [definitionListTexts.list.openCount, stepTimesTexts.open, listTexts.count];
 
   expect(labels.map((labelOf) => labelOf(count, isCut))).toEqual(shown);
 });

@@ -1,5 +1,5 @@
 import type { AccountId, DefinitionId, Instant } from '../../base/shared/brand';
-import type { ApproverSource, OwningSpace, StepDefinition, Terms } from '../schema/definition-contract';
+import type { OwningSpace, StepDefinition, Terms } from '../schema/definition-contract';
 import type { DefinitionDraft } from '../schema/definition-draft';
 
 export type {
@@ -13,7 +13,6 @@ export type {
 export type { DefinitionDraft } from '../schema/definition-draft';
 export type { Scope } from '../schema/scope-schema';
 
-export type SpacePermission = Extract<ApproverSource, { type: 'space-permission' }>['permission'];
 export type Quorum = StepDefinition['quorum'];
 export type Vote = NonNullable<StepDefinition['vote']>;
 export type StepExclusion = StepDefinition['exclude'][number];

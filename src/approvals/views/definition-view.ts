@@ -2,9 +2,8 @@ import { approverCountOf, kindOf } from '../../base/shared/steps/source-kinds';
 import type { Definition, StepDefinition } from '../core/definition';
 import type { GALLERY } from '../definition/gallery';
 import type { DefinitionSummary } from './contract';
-import { definedAsksText } from './defined-asks';
 import type { DefinitionForm, DefinitionRow, DefinitionView, GalleryItem } from './editor-contract';
-import { quorumText, scopeText } from './words';
+import { asksText, quorumText, scopeText } from './words';
 
 type StoredDefinition = { readonly definition: Definition; readonly state: 'active' | 'archived' };
 
@@ -21,7 +20,7 @@ export function toDefinitionSummary({ definition, state }: StoredDefinition): De
     automatic: startWhen !== undefined,
     steps: steps.map((step) => ({
       name: step.name,
-      asks: definedAsksText(step.asks),
+      asks: asksText(step.asks),
       quorum: stepQuorumText(step),
       together: step.together,
       isChosen: kindOf(step.asks).isChosen || undefined,

@@ -1,19 +1,14 @@
 import { MINUTE_MS } from '../../base/shared/durations';
-import { formatDuration, plural } from '../../base/shared/format';
+import { formatDuration, listParts, plural } from '../../base/shared/format';
+import { wordApprovers } from '../../base/shared/steps/approver-words';
+import { kindOf } from '../../base/shared/steps/source-kinds';
 import { minutesPerDay, WHOLE_DAY_MINUTES } from '../../base/shared/steps/working-day';
 import type { Calendar } from '../../base/time/calendar';
 import { NEVER } from '../../base/time/instant';
 import type { AbsenceEnd } from '../../site/people/core/absence';
+import { fieldOf } from '../../site/subjects/core/fact-fields';
 import type { Effect, Subject } from '../../site/subjects/core/model';
-import type {
-  ApproverSource,
-  Quorum,
-  QuorumRule,
-  Scope,
-  SpacePermission,
-  StepDefinition,
-  Vote,
-} from '../core/definition';
+import type { Quorum, QuorumRule, Scope, StepDefinition, Vote } from '../core/definition';
 import type { Approver, ExcludedPerson } from '../core/model';
 import { excludedText } from '../core/words';
 import { type RefusalReason, refusalText } from '../notify/words/refusals';
@@ -21,34 +16,31 @@ import type { AwayView } from './contract';
 
 /** The texts that pages show about definitions, approvers, and refusals. The front end adds the names of people. */
 
-const PERMISSION_TEXTS: Record<SpacePermission, string> = {
-  'administer-space': 'everyone who may administer the space',
-  'create-page': 'everyone who may create pages in the space',
-  'delete-page': 'everyone who may delete pages in the space',
+/** A custom field isn't named, because only Jira has its name. */
+const SYSTEM_FIELD_NAMES: Readonly<Record<string, string>> = {
+  issuetype: 'work type',
+  priority: 'priority',
+  components: 'component',
+  security: 'security level',
 };
 
-/** `people` is the current number of approvers, which can differ from the definition after manual changes. */
-export function asksText(asks: ApproverSource, people?: number): string {
-  switch (asks.type) {
-    case 'user':
-      return plural(people ?? asks.people.length, '# person', '# people');
-    case 'group':
-      return `${plural(asks.groups.length, 'group', 'groups')} ${asks.groups.map(({ name }) => name).join(', ')}`;
-    case 'field':
-      return `field ${asks.field.name}`;
-    case 'role':
-      return `role ${asks.role.name}`;
-    case 'space-permission':
-      return PERMISSION_TEXTS[asks.permission];
-    case 'chosen':
-      return people === undefined ? 'people chosen by the requester' : plural(people, '# person', '# people');
-    case 'manager':
-      return 'the requester’s manager';
-    case 'page-owner':
-      return 'the page’s owner';
-    case 'external':
-      return `${plural(asks.emails.length, '# person', '# people')} by email`;
-  }
+/**
+ * Whom a step asks, in one line, without people's names or a table's rows. `people` is the current number of approvers,
+ * which can differ from the definition after manual changes.
+ */
+export function asksText(asks: StepDefinition['asks'], people?: number): string {
+  const counted = (count: number): string => plural(count, '# person', '# people');
+  if (people !== undefined && kindOf(asks).isChosen) return counted(people);
+  return wordApprovers(asks, {
+    people: (ids) => [counted(people ?? ids.length)],
+    addresses: (emails) => [`${counted(emails.length)} by email`],
+    names: (items) => listParts(items.map(({ name }) => name)),
+    fact(fact) {
+      const field = fieldOf(fact);
+      const name = field === undefined ? 'space' : SYSTEM_FIELD_NAMES[field];
+      return name === undefined ? undefined : [name];
+    },
+  }).join('');
 }
 
 /** `people` is undefined if the number is not known. */

@@ -34,6 +34,8 @@ export function shortListParts<T>(items: readonly T[], style?: ListStyle, most =
 
 export const list = (items: readonly string[], style?: ListStyle): string => listParts(items, style).join('');
 
+export const DAY_NAMES = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'] as const;
+
 const UNIT_MS = { day: DAY_MS, hour: HOUR_MS, minute: MINUTE_MS, second: 1_000 };
 type Unit = keyof typeof UNIT_MS;
 

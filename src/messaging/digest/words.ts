@@ -1,5 +1,6 @@
 import { APP_COMMAND } from '../../base/app-names';
 import type { AccountId } from '../../base/shared/brand';
+import { DAY_NAMES } from '../../base/shared/format';
 import { taskDueText } from '../blocks/deadline';
 import type { DigestOutcome, DigestPlan } from '../core/digest/digest';
 import { quietEndFor } from '../core/digest/plan';
@@ -8,8 +9,6 @@ import type { Reason } from '../core/model';
 import type { Preferences } from '../core/quiet';
 import type { Format } from '../templates/phrase';
 import { type DigestContent, type DueCategory, SHOWN_IN_DIGEST } from './content';
-
-export const DAY_NAMES = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'] as const;
 
 export const DUE_HEADING: Record<DueCategory, string> = {
   overdue: 'Overdue',

@@ -153,7 +153,10 @@ describe('a step', () => {
   it('says what to do when it is stuck', () => {
     const [first] = viewOf(approvalAfter([groupStep()], staffing([], { problem: 'nobody-active' }))).steps;
 
-    expect(first).toMatchObject({ asks: 'group reviewers', deadlock: expect.stringContaining('can add an approver') });
+    expect(first).toMatchObject({
+      asks: 'the group reviewers',
+      deadlock: expect.stringContaining('can add an approver'),
+    });
   });
 
   it.each<[string, readonly ExcludedPerson['because'][], RegExp, RegExp]>([
@@ -388,7 +391,7 @@ it('summarizes a definition', () => {
     automatic: true,
     steps: [
       { name: 'Review', asks: '1 person', quorum: 'they must approve', together: false },
-      { name: 'Agreement', asks: 'group reviewers', quorum: 'all must approve', together: true },
+      { name: 'Agreement', asks: 'the group reviewers', quorum: 'all must approve', together: true },
     ],
   });
 });
@@ -435,7 +438,7 @@ describe('a dry run', () => {
         name: 'Review',
         group: 1,
         included: true,
-        asks: 'group reviewers',
+        asks: 'the group reviewers',
         where: 'direct message',
         quorum: '2 of 2 must approve',
         terms: { quorum: { type: 'number', pass: 2 } },

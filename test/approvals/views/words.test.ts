@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import type { ApproverSource, Quorum, Scope } from '../../../src/approvals/core/definition';
-import { definedAsksText } from '../../../src/approvals/views/defined-asks';
 import { asksText, dueText, effectText, quorumText, refusedText, scopeText } from '../../../src/approvals/views/words';
 import { ANY, BEN, CLEO } from '../../support/builders';
 
@@ -11,16 +10,16 @@ it.each([
 ])('describes a table by %s without its rows', (fact, text) => {
   const asks = { type: 'user', people: [BEN] } as const;
 
-  expect(definedAsksText({ type: 'table', fact, rows: [{ values: ['Sales'], asks }], otherwise: asks })).toBe(text);
+  expect(asksText({ type: 'table', fact, rows: [{ values: ['Sales'], asks }], otherwise: asks })).toBe(text);
 });
 
 describe('asksText', () => {
   it.each<[string, ApproverSource]>([
     ['1 person', { type: 'user', people: [BEN] }],
     ['2 people', { type: 'user', people: [BEN, CLEO] }],
-    ['group Finance', { type: 'group', groups: [{ id: 'g-1', name: 'Finance' }] }],
+    ['the group Finance', { type: 'group', groups: [{ id: 'g-1', name: 'Finance' }] }],
     [
-      'groups Finance, Legal',
+      'the groups Finance and Legal',
       {
         type: 'group',
         groups: [
@@ -29,9 +28,9 @@ describe('asksText', () => {
         ],
       },
     ],
-    ['field Approvers', { type: 'field', field: { id: 'customfield_1', name: 'Approvers' } }],
-    ['role Leads', { type: 'role', role: { id: '7', name: 'Leads' } }],
-    ['everyone who may administer the space', { type: 'space-permission', permission: 'administer-space' }],
+    ['the people in Approvers', { type: 'field', field: { id: 'customfield_1', name: 'Approvers' } }],
+    ['the role Leads', { type: 'role', role: { id: '7', name: 'Leads' } }],
+    ['everyone who can administer the space', { type: 'space-permission', permission: 'administer-space' }],
     ['2 people by email', { type: 'external', emails: ['a@b.example', 'c@d.example'] }],
   ])('returns "%s"', (text, asks) => {
     expect(asksText(asks)).toBe(text);

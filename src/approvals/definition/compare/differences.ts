@@ -1,3 +1,4 @@
+import { SETTING_LABELS } from '../../../base/shared/steps/setting-labels';
 import { isUnnamedStep } from '../../../base/shared/steps/step-names';
 import type { StepDefinition } from '../../core/definition';
 import type { StoredDefinition } from '../definition-codec';
@@ -68,7 +69,7 @@ function stepDifferences(before: readonly ListedStep[], after: readonly ListedSt
           ...contentDifferences(undefined, step),
         ]);
       return within(label, [
-        ...differenceIn('Step name', [former.name], [step.name]),
+        ...differenceIn(SETTING_LABELS.step.name, [former.name], [step.name]),
         ...(hasMoved(step) ? differenceIn('Position', [`step ${former.number}`], [`step ${step.number}`]) : []),
         ...contentDifferences(former, step),
       ]);

@@ -1,5 +1,7 @@
 import { toListedPerson } from '../../../base/shared/brand';
-import { plural } from '../../../base/shared/format';
+import { DAY_NAMES, plural } from '../../../base/shared/format';
+import { type ApproverFormat, wordApprovers } from '../../../base/shared/steps/approver-words';
+import { SETTING_LABELS as LABELS } from '../../../base/shared/steps/setting-labels';
 import type { Effect } from '../../../site/subjects/core/model';
 import { watchedParts } from '../../../site/subjects/core/watched';
 import type {
@@ -32,8 +34,8 @@ export const definitionSettings = ({
   Name: [name],
   Description: [description],
   Space: space && [`${space.name} (${spaceText(space)})`],
-  'Available in': scopeWords(scope),
-  Starts: startWhen === undefined ? ['On request'] : ['When ', ...conditionWords(startWhen)],
+  [LABELS.start.scope]: scopeWords(scope),
+  [LABELS.start.starts]: startWhen === undefined ? [LABELS.start.onRequest] : ['When ', ...conditionWords(startWhen)],
   ...termSettings(terms),
   Owner: [{ person: owner }],
 });
@@ -42,56 +44,42 @@ export const definitionSettings = ({
 export function stepSettings(step: StepDefinition, hasCalendar: boolean): Settings {
   const { together, asks, instead, outsiders, quorum, vote, allow, comment, exclude, when, deadline, delivery } = step;
   return {
-    Order: together ? ['At the same time as the step above'] : undefined,
-    Approvers: approverWords(asks),
-    'If no one is left, ask': instead && approverWords(instead),
+    [LABELS.step.order]: together ? ['At the same time as the step above'] : undefined,
+    [LABELS.step.approvers]: approverWords(asks),
+    [LABELS.step.askInstead]: instead && approverWords(instead),
     'Approvers without access, at': outsiders && listWords(outsiders.domains.map((domain) => [domain])),
-    'Must approve': quorumWords(quorum),
-    'Fail after a number of rejections': quorum.fail === undefined ? undefined : [String(quorum.fail)],
-    'Only if': when && conditionWords(when),
-    'Who can’t approve': listWords(exclude.map((each) => [EXCLUSIONS[each]])),
-    'Require a comment': [COMMENTS[comment]],
-    'Allow requesting changes': yesOrNo(allow.requestChanges),
-    'Allow abstaining': yesOrNo(allow.abstain),
+    [LABELS.quorum.mustApprove]: quorumWords(quorum),
+    [LABELS.quorum.fails]: quorum.fail === undefined ? undefined : [String(quorum.fail)],
+    [LABELS.step.when]: when && conditionWords(when),
+    [LABELS.step.exclude]: listWords(exclude.map((each) => [LABELS.step.exclusions[each]])),
+    [LABELS.step.comment]: [LABELS.step.comments[comment]],
+    [LABELS.step.allowChanges]: yesOrNo(allow.requestChanges),
+    [LABELS.step.allowAbstaining]: yesOrNo(allow.abstain),
     ...(deadline && deadlineSettings(deadline, hasCalendar)),
     ...(vote && voteSettings(vote)),
-    'Slack channel': delivery && deliveryWords(delivery),
+    [LABELS.step.delivery]: delivery && deliveryWords(delivery),
   };
 }
 
-export function approverWords(asks: StepDefinition['asks']): Words {
-  switch (asks.type) {
-    case 'user':
-      return peopleWords(asks.people);
-    case 'group':
-      return [asks.groups.length > 1 ? 'The groups ' : 'The group ', ...listWords(asks.groups.map((group) => [group]))];
-    case 'role':
-      return ['The role ', asks.role];
-    case 'field':
-      return ['The people in ', asks.field];
-    case 'manager':
-      return ['The requester’s manager, from the profile field ', ...quoted(asks.field)];
-    case 'space-permission':
-      return [`Everyone who can ${PERMISSIONS[asks.permission]}`];
-    case 'chosen':
-      return ['People the requester chooses'];
-    case 'page-owner':
-      return ['The page’s owner'];
-    case 'external':
-      return peopleWords(asks.emails.map(toListedPerson));
-    case 'table':
-      return ['The approver for its ', ...factWords(asks.fact)];
-  }
-}
+const APPROVER_FORMAT: ApproverFormat<Words[number]> = {
+  people: peopleWords,
+  addresses: (emails) => peopleWords(emails.map(toListedPerson)),
+  names: (items) => listWords(items.map((item) => [item])),
+  fact: factWords,
+  isDetailed: true,
+};
+
+export const approverWords = (asks: StepDefinition['asks']): Words =>
+  wordApprovers(asks, APPROVER_FORMAT).map((part, index) =>
+    index === 0 && typeof part === 'string' ? part.charAt(0).toUpperCase() + part.slice(1) : part,
+  );
 
 function quorumWords(quorum: Quorum | QuorumRule): Words {
   switch (quorum.type) {
     case 'all':
-      return ['All of them'];
     case 'any':
-      return ['One of them'];
     case 'all-responded':
-      return ['One of them, once all decide'];
+      return [LABELS.quorum.types[quorum.type]];
     case 'number':
       return [`At least ${quorum.pass}`];
     case 'percent':
@@ -114,12 +102,12 @@ function deadlineSettings(deadline: Deadline, hasCalendar: boolean): Settings {
     return minutes % 60 === 0 ? plural(minutes / 60, '# hour', '# hours') : plural(minutes, '# minute', '# minutes');
   }
   return {
-    'Due in': [duration(dueInMinutes)],
+    [LABELS.deadline.due]: [duration(dueInMinutes)],
     'Deadline counts only working days': yesOrNo(inWorkingDays),
     'Time zone of the deadline': timeZone === undefined ? undefined : [timeZone],
-    'If overdue': [EXPIRIES[onExpiry]],
+    [LABELS.deadline.overdue]: [LABELS.deadline.expiries[onExpiry]],
     Reminders: listWords(remindBeforeMinutes.map((minutes) => [`${duration(minutes)} before`])),
-    Escalation: inSequence(
+    [LABELS.deadline.escalation]: inSequence(
       escalate.map(({ to, afterMinutes }) => ['To ', { person: to }, ` after ${duration(afterMinutes)}`]),
     ),
   };
@@ -127,8 +115,8 @@ function deadlineSettings(deadline: Deadline, hasCalendar: boolean): Settings {
 
 const voteSettings = ({ options, choice, tie, moderator }: Vote): Settings => ({
   'Vote on': listWords(options.map(({ name, rejects }) => [...quoted(name), rejects ? ' (rejects the step)' : ''])),
-  'Each voter can choose': [choice === 'single' ? 'One option' : 'Several options'],
-  'In a tie': [TIES[tie]],
+  [LABELS.vote.choice]: [LABELS.vote.choices[choice]],
+  [LABELS.vote.tie]: [LABELS.vote.ties[tie]],
   Moderator: moderator && [{ person: moderator }],
 });
 
@@ -137,29 +125,29 @@ function termSettings(terms: Terms): Settings {
   const fieldList = (fields: readonly string[]): Words => listWords(fields.map((field) => [{ field }]));
   const renewDays = validity?.renewDaysBefore;
   return {
-    'Approve without asking if': approveWhen && conditionWords(approveWhen),
-    'Details to show': fieldList(details),
-    'If the content changes': [POLICIES[changes.onChange]],
-    'Content to watch': fieldList(watchedParts(changes.parts)),
+    [LABELS.terms.rule]: approveWhen && conditionWords(approveWhen),
+    [LABELS.terms.details]: fieldList(details),
+    [LABELS.terms.policy]: [LABELS.terms.policies[changes.onChange]],
+    [LABELS.terms.parts]: fieldList(watchedParts(changes.parts)),
     'Watch attachments': yesOrNo(changes.files),
     'Watch other number fields': yesOrNo(!changes.ignoreNumbers),
-    'Ignore minor edits of a page': yesOrNo(changes.ignoreMinorEdits),
-    'Ignore white space': yesOrNo(changes.ignoreWhitespace),
-    'When an approved page is edited, ask its approvers again': yesOrNo(changes.renew),
-    'Action when approved': inSequence(terms.onApproved.map(actionWords)),
-    'Action when rejected': inSequence(terms.onRejected.map(actionWords)),
-    'Tell others when approved': peopleWords(tell?.people ?? []),
+    [LABELS.terms.ignoreMinorEdits]: yesOrNo(changes.ignoreMinorEdits),
+    [LABELS.terms.ignoreWhitespace]: yesOrNo(changes.ignoreWhitespace),
+    [LABELS.terms.askAfterEdit]: yesOrNo(changes.renew),
+    [LABELS.terms.onApproved]: inSequence(terms.onApproved.map(actionWords)),
+    [LABELS.terms.onRejected]: inSequence(terms.onRejected.map(actionWords)),
+    [LABELS.terms.tell]: peopleWords(tell?.people ?? []),
     'Tell a channel when approved': tell?.channel && ['#', tell.channel],
-    'Time to undo': [plural(undoMinutes, '# minute', '# minutes')],
-    'Valid for': validity && [plural(validity.days, '# day', '# days')],
-    'Start the renewal': renewDays === undefined ? undefined : [plural(renewDays, '# day before', '# days before')],
-    'Show in the portal': yesOrNo(portal),
+    [LABELS.terms.undo]: [plural(undoMinutes, '# minute', '# minutes')],
+    [LABELS.terms.validFor]: validity && [plural(validity.days, '# day', '# days')],
+    [LABELS.terms.renewal]: renewDays === undefined ? undefined : [plural(renewDays, '# day before', '# days before')],
+    [LABELS.terms.showInPortal]: yesOrNo(portal),
     'Working hours': inSequence(
-      calendar?.hours.map(({ day, from, to }) => [`${DAYS[day - 1]}, ${from} to ${to}`]) ?? [],
+      calendar?.hours.map(({ day, from, to }) => [`${DAY_NAMES[day - 1]}, ${from} to ${to}`]) ?? [],
     ),
     'Time zone of the working hours': calendar && [calendar.timeZone],
     Holidays: listWords(calendar?.holidays.map((day) => [day]) ?? []),
-    'Slack workspace and channel': delivery && deliveryWords(delivery),
+    [LABELS.terms.delivery]: delivery && deliveryWords(delivery),
   };
 }
 
@@ -182,7 +170,7 @@ function deliveryWords({ mode, workspace, channel }: NonNullable<Terms['delivery
 }
 
 function scopeWords(scope: Scope): Words {
-  if (scope.type === 'global') return ['All spaces'];
+  if (scope.type === 'global') return [LABELS.start.scopes.global];
   const keys = [
     ...scope.projects.map((key) => [`Jira space ${key}`]),
     ...scope.spaces.map((key) => [`Confluence space ${key}`]),
@@ -196,36 +184,4 @@ const yesOrNo = (isOn: boolean | undefined): Words => [isOn ? 'Yes' : 'No'];
 const inSequence = (items: readonly Words[]): Words =>
   items.flatMap((item, index) => (index === 0 ? item : ['; ', ...item]));
 
-const DAYS = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'];
-const PERMISSIONS = {
-  'administer-space': 'administer the space',
-  'create-page': 'create pages',
-  'delete-page': 'delete pages',
-};
-const EXCLUSIONS = {
-  requester: 'Requester',
-  assignee: 'Assignee',
-  reporter: 'Reporter',
-  'last-editor': 'Last editor of the page',
-  'earlier-deciders': 'Anyone who decided an earlier step',
-};
-const COMMENTS = { never: 'Never', 'on-reject': 'To reject or request changes', always: 'For every decision' };
-const EXPIRIES = {
-  wait: 'Keep waiting and remind daily',
-  expire: 'The approval expires',
-  reject: 'The step is rejected',
-  approve: 'Silence counts as approval',
-};
-const TIES = {
-  deadlock: 'The step is stuck',
-  first: 'The first listed wins',
-  reject: 'The step is rejected',
-  moderator: 'The moderator decides',
-};
-const POLICIES = {
-  ignore: 'Do nothing',
-  tell: 'Notify approvers',
-  mark: 'Mark as outdated until someone requests approval again',
-  'ask-again': 'Ask for approval again',
-};
 const DELIVERIES = { direct: 'Asked directly', channel: 'Asked in a channel', both: 'Asked directly and in a channel' };

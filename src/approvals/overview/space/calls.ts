@@ -12,8 +12,7 @@ import type { Definition } from '../../core/definition';
 import { DIRECT, DIRECT_NAME } from '../../core/direct';
 import { LISTS_PASS } from '../../events/backfill/passes';
 import type { ApprovalServices } from '../../services';
-import { definedAsksText } from '../../views/defined-asks';
-import { dueText } from '../../views/words';
+import { asksText, dueText } from '../../views/words';
 import { createCatchUp } from '../search/catch-up';
 import { createCursors } from '../search/cursors';
 import { createVisibility } from '../search/visibility';
@@ -54,7 +53,7 @@ const locationOf = ({ id, key }: ConfluenceSpace) => ({ kind: 'page', container:
 function firstStepOf({ steps, terms }: Definition): FirstStepView | undefined {
   const [first] = steps;
   if (first === undefined || steps.some((step) => kindOf(step.asks).isChosen)) return undefined;
-  const asks = definedAsksText(first.asks);
+  const asks = asksText(first.asks);
   return {
     asks,
     description: `Asks ${asks}${steps.length > 1 ? ' in the first step' : ''}.${dueText(first, terms.calendar)}`,

@@ -1,11 +1,12 @@
 import type { ModalView, PlainTextOption } from '@slack/types';
+import { DAY_NAMES } from '../../../base/shared/format';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { DIGEST_FORM } from '../../blocks/actions';
 import { label, section, slackDate } from '../../blocks/elements';
 import { escapeMrkdwn } from '../../blocks/limits';
 import type { DigestPlan } from '../../core/digest/digest';
 import type { Preferences } from '../../core/quiet';
-import { DAY_NAMES, outcomeText, pausedText, planText, quietNote } from '../../digest/words';
+import { outcomeText, pausedText, planText, quietNote } from '../../digest/words';
 import { type FormEntries, type FormFaults, input, timeIn, title } from '../views';
 
 /** Block ids of the inputs. */

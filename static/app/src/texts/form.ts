@@ -1,4 +1,4 @@
-import { list } from '../../../../src/base/shared/format';
+import { DAY_NAMES, list } from '../../../../src/base/shared/format';
 import { plural } from './plural';
 
 export const formTexts = {
@@ -31,7 +31,7 @@ export const formTexts = {
     removeHoursOn: (day: string) => `Remove hours on ${day}`,
     from: (day: string) => `${day}: from`,
     to: (day: string) => `${day}: to`,
-    days: ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'],
+    days: DAY_NAMES,
     range: (from = '', to = '') => `${from} to ${to}`,
     zone: (city = '') => (city === 'UTC' ? city : `${city} time`),
   },

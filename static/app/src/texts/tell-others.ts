@@ -1,5 +1,7 @@
+import { SETTING_LABELS } from '../../../../src/base/shared/steps/setting-labels';
+
 export const tellTexts = {
-  label: 'Tell others when approved',
+  label: SETTING_LABELS.terms.tell,
   path: 'others to tell',
   words: (others: string) => `When approved, tell ${others || 'nobody else'}`,
   people: 'People to tell',

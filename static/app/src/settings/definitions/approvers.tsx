@@ -1,5 +1,6 @@
 import { type ReactElement, useState } from 'react';
 import type { NamedChoice } from '../../../../../src/app/contract';
+import { PERMISSION_LABELS } from '../../../../../src/base/shared/steps/approver-words';
 import { kindOf } from '../../../../../src/base/shared/steps/source-kinds';
 import { ChoiceField, ChoiceSearchField, KeysField, useFields, useRoles } from '../../form/choice-fields';
 import { OptionField, PeopleField, TextsField, TypeField } from '../../form/fields';
@@ -26,7 +27,7 @@ const TYPES = optionsOf<Choice>(texts.types);
 
 const typeOf = (choice: Choice): Approvers['type'] => (choice === 'address' ? 'field' : choice);
 
-const PERMISSIONS = optionsOf(texts.permissions);
+const PERMISSIONS = optionsOf(PERMISSION_LABELS);
 
 type Props = { part: FormPart<Approvers>; project: string; isAddress: boolean };
 

@@ -2,19 +2,19 @@ import type { ReactElement } from 'react';
 import type { DefinitionRow } from '../../../../../src/app/contract';
 import { useAnswer, useChange, whenAccepted } from '../../api';
 import { useSource } from '../../form/source';
-import { definitionTexts } from '../../texts/definitions';
+import { definitionListTexts } from '../../texts/definition-list';
 import { Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
 import styles from './definitions.module.css';
 
-const texts = definitionTexts.archiving;
+const texts = definitionListTexts.archiving;
 
 type Props = Pick<DefinitionRow, 'id' | 'name' | 'space'> & { close: () => void };
 
 /** Archives or restores a definition. */
 export function useArchiving() {
   const { api } = useSource();
-  const { wasArchived, wasRestored } = definitionTexts.list;
+  const { wasArchived, wasRestored } = definitionListTexts.list;
   return useChange(`${api}/archive`, {
     done: ({ name, archived }) => (archived ? wasArchived : wasRestored)(name),
     outdates: [`${api}/list`, `${api}/activity`],
@@ -30,7 +30,7 @@ export function ArchiveDialog({ id, name, space, close }: Props): ReactElement {
   return (
     <FormDialog
       title={texts.title(name)}
-      confirm={definitionTexts.list.archive}
+      confirm={definitionListTexts.list.archive}
       appearance="warning"
       width="medium"
       isSending={archive.isPending}
@@ -44,7 +44,7 @@ export function ArchiveDialog({ id, name, space, close }: Props): ReactElement {
         {space?.product === 'jira' ? null : <li>{texts.existingPages}</li>}
         <li>{texts.state}</li>
       </ul>
-      <Outcome change={archive} what={definitionTexts.list.notArchived} />
+      <Outcome change={archive} what={definitionListTexts.list.notArchived} />
     </FormDialog>
   );
 }

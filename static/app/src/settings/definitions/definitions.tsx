@@ -6,6 +6,7 @@ import type { Back } from '../../editor/back-link';
 import { NotEditable, Opened } from '../../editor/opened';
 import { SourceContext, useSource } from '../../form/source';
 import { useNavigation } from '../../frame/navigation';
+import { definitionListTexts } from '../../texts/definition-list';
 import { definitionTexts as texts } from '../../texts/definitions';
 import { spaceDefinitionTexts } from '../../texts/space-definitions';
 import { versionTexts } from '../../texts/versions';
@@ -36,7 +37,7 @@ export function Definitions({ allowsDirect = false }: { allowsDirect?: boolean }
     if (id !== '') setFocused(id);
   }, [id]);
 
-  const back = { label: texts.list.title, route };
+  const back = { label: definitionListTexts.list.title, route };
   const begin = (start: string): void => goTo(`${route}/new/${start}`);
   function onSaved(saved: string): void {
     setFocused(saved);
@@ -88,7 +89,7 @@ function FromExample({ example, ...editing }: EditorProps & { example: string })
   const { api, space } = useSource();
   const heading = { title: texts.editor.newTitle, back: editing.back };
   return (
-    <Opened {...heading} query={query(`${api}/gallery`)} what={texts.gallery.what}>
+    <Opened {...heading} query={query(`${api}/gallery`)} what={definitionListTexts.gallery.what}>
       {(examples) => {
         const found = examples.find(({ key }) => key === example);
         if (found === undefined) return <NotEditable {...heading} reason={texts.editor.noExample} />;
@@ -115,7 +116,9 @@ function SavedDefinition({ id, isCopy, ...editing }: EditorProps & { id: string;
       {({ version, form, space, archived }, reopen) => {
         const sharedWith = space === undefined ? source.space : undefined;
         if (isCopy) {
-          const name = sharedWith ? spaceDefinitionTexts.copyName(form.name, sharedWith) : texts.list.copyOf(form.name);
+          const name = sharedWith
+            ? spaceDefinitionTexts.copyName(form.name, sharedWith)
+            : definitionListTexts.list.copyOf(form.name);
           return (
             <SourceContext.Provider value={{ ...source, deactivated }}>
               <DefinitionEditor {...editing} initial={{ ...form, name }} />

@@ -8,7 +8,7 @@ import { query } from '../../api';
 import { type Back, BackLink } from '../../editor/back-link';
 import { useSource } from '../../form/source';
 import { PageHeading } from '../../frame/page-heading';
-import { definitionTexts } from '../../texts/definitions';
+import { definitionListTexts } from '../../texts/definition-list';
 import { Answered } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
 import styles from './definitions.module.css';
@@ -20,7 +20,7 @@ type Begin = (start: string) => void;
 type Props = { back: Back; asksForFile: boolean; begin: Begin; openFile: (file: ImportedFile) => void };
 type ListProps = { examples: readonly GalleryItem[]; begin: Begin };
 
-const texts = definitionTexts.gallery;
+const texts = definitionListTexts.gallery;
 const CARDS = 4;
 const CARDS_IN_EMPTY_LIST = 3;
 
@@ -33,7 +33,7 @@ export function Gallery({ back, asksForFile, begin, openFile }: Props): ReactEle
   const gallery = useExamples();
   return (
     <>
-      <PageHeading title={definitionTexts.list.pick} above={<BackLink {...back} />}>
+      <PageHeading title={definitionListTexts.list.pick} above={<BackLink {...back} />}>
         <Button onClick={() => begin('blank')}>{texts.blank}</Button>
       </PageHeading>
       <div className={styles.gallery}>
@@ -47,7 +47,7 @@ export function Gallery({ back, asksForFile, begin, openFile }: Props): ReactEle
         </Answered>
         {/* Shown earlier, it would move when the examples arrive. */}
         {gallery.isFetched ? (
-          <Fold title={definitionTexts.file.title} note={definitionTexts.file.note} startsOpen={asksForFile}>
+          <Fold title={definitionListTexts.file.title} note={definitionListTexts.file.note} startsOpen={asksForFile}>
             <ImportFile begin={openFile} />
           </Fold>
         ) : null}

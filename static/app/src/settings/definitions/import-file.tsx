@@ -5,7 +5,7 @@ import { parseDraftFile } from '../../../../../src/approvals/schema/definition-d
 import { useChange } from '../../api';
 import type { PartFaults } from '../../form/part';
 import { useSource } from '../../form/source';
-import { definitionTexts } from '../../texts/definitions';
+import { definitionListTexts } from '../../texts/definition-list';
 import { siteFileTexts } from '../../texts/site-file';
 import { Outcome } from '../../ui/feedback';
 import { FileField } from '../../ui/file-button';
@@ -15,7 +15,7 @@ import styles from './definitions.module.css';
 import { labelOf } from './labels';
 import { hasTemplates } from './read-json';
 
-const texts = definitionTexts.file;
+const texts = definitionListTexts.file;
 
 type Props = { begin: (file: ImportedFile) => void };
 type Preview = { file?: ImportedFile; faults: PartFaults };

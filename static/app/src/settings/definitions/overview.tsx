@@ -13,7 +13,7 @@ import { to } from '../../frame/destinations';
 import { useNavigation } from '../../frame/navigation';
 import { PageHeading } from '../../frame/page-heading';
 import { type LoadedPeople, usePeople } from '../../people/people';
-import { definitionTexts } from '../../texts/definitions';
+import { definitionListTexts } from '../../texts/definition-list';
 import { spaceDefinitionTexts as spaceTexts } from '../../texts/space-definitions';
 import { versionTexts } from '../../texts/versions';
 import { formatDate } from '../../ui/dates';
@@ -44,7 +44,7 @@ type Props = RowProps & {
   begin: (example: string) => void;
 };
 
-const texts = definitionTexts.list;
+const texts = definitionListTexts.list;
 const MIN_ROWS_FOR_SEARCH = 10;
 const MAX_ACTIVITY_WAIT_MS = 5_000;
 const NO_ROWS: readonly DefinitionRow[] = [];

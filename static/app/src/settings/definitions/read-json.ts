@@ -1,7 +1,7 @@
 import { parseDraftFile } from '../../../../../src/approvals/schema/definition-draft';
 import { withOffOptions } from '../../../../../src/base/shared/steps/file-defaults';
 import type { PartFaults } from '../../form/part';
-import { definitionTexts } from '../../texts/definitions';
+import { definitionListTexts } from '../../texts/definition-list';
 import type { Form } from './form';
 
 type Result<T> = { ok: true; value: T } | { ok: false; faults: PartFaults };
@@ -12,7 +12,7 @@ export function readJson(json: string): Result<Form> {
   if (!draft.ok) return { ok: false, faults: draft.error };
   // Only an import finds this site's groups and fields.
   const isExport = ['baton', 'names'].some((key) => key in JSON.parse(json.trim()));
-  if (isExport) return { ok: false, faults: [{ field: '', problem: definitionTexts.file.pasted }] };
+  if (isExport) return { ok: false, faults: [{ field: '', problem: definitionListTexts.file.pasted }] };
   const { id: _, ...form } = draft.value;
   return { ok: true, value: form };
 }

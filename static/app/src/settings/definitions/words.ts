@@ -1,5 +1,6 @@
 import type { DefinitionRow, NamedChoice } from '../../../../../src/app/contract';
 import { list } from '../../../../../src/base/shared/format';
+import { wordApprovers } from '../../../../../src/base/shared/steps/approver-words';
 import { kindOf } from '../../../../../src/base/shared/steps/source-kinds';
 import { formatMinutes } from '../../form/calendar-hours';
 import { nameOfFact, nameOfField } from '../../form/condition';
@@ -86,26 +87,13 @@ export const peopleInFlow = ({ flow }: DefinitionRow): readonly string[] =>
 export const addressWords = (email: string): string => (isClosedAccount(email) ? peopleTexts.former : email);
 
 export function approverWords(asks: Approvers, nameOf: NameOf, fields: FieldKinds = [], listOf = shortList): string {
-  switch (asks.type) {
-    case 'user':
-      return listOf(asks.people.map(nameOf)) || texts.nobody;
-    case 'group':
-      return texts.groups(listOf(asks.groups.map(({ name }) => name)), asks.groups.length);
-    case 'field':
-      return (asksAddress(asks, fields) ? texts.address : texts.field)(asks.field.name);
-    case 'role':
-      return texts.role(asks.role.name);
-    case 'space-permission':
-      return texts.permission(definitionTexts.approvers.permissions[asks.permission]);
-    case 'external':
-      return listOf(asks.emails.map(addressWords)) || texts.nobody;
-    case 'table':
-      return texts.table(asks.fact && nameOfFact(asks.fact, fields));
-    case 'chosen':
-    case 'manager':
-    case 'page-owner':
-      return definitionTexts.approvers.types[asks.type].toLowerCase();
-  }
+  if (asks.type === 'field' && asksAddress(asks, fields)) return texts.address(asks.field.name);
+  return wordApprovers(asks, {
+    people: (ids) => [listOf(ids.map(nameOf)) || texts.nobody],
+    addresses: (emails) => [listOf(emails.map(addressWords)) || texts.nobody],
+    names: (items) => [listOf(items.map(({ name }) => name)) || texts.blank],
+    fact: (fact) => [(fact && nameOfFact(fact, fields)) || texts.blank],
+  }).join('');
 }
 
 /** The subject of “… must approve” or “… must vote”. */
