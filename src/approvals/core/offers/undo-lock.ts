@@ -9,21 +9,29 @@ import { type UndoOffer, undoOffer } from './offers';
 
 /**
  * A decision that has closed or returned its step can be undone for a while, but only if the step still names its
- * approver. Such a step no longer changes its approvers, so a lookup only locks or unlocks that decision.
+ * approver. If Ben approves and then leaves the step's group, the next lookup locks his decision: it still counts, but
+ * he has no Undo. If he rejoins in time, a lookup unlocks it.
  */
+
+/** Applies a lookup to a step that has ended. Its approvers no longer change, so only the lock can. */
 export function withUndoLock(
   approval: Approval,
   { step: index, staffing }: StaffCommand,
   at: Instant,
 ): ApprovalTransition {
+  const unchanged: ApprovalTransition = { next: approval, events: [] };
   const step = approval.steps[index];
   const seat = undoableSeatIn(approval, index, at);
-  const checked = step && seat && !areApproversHidden(staffing.problem) ? withDecisionLock(step, seat, staffing) : seat;
-  if (step === undefined || checked === undefined || checked === seat) return { next: approval, events: [] };
+  if (step === undefined || seat === undefined) return unchanged;
+  // A lookup that couldn't see the approvers doesn't show that this one has left.
+  if (areApproversHidden(staffing.problem)) return unchanged;
+  const updated = withDecisionLock(step, seat, staffing);
+  if (updated === seat) return unchanged;
 
-  const approvers = step.approvers.map((each) => (each === seat ? checked : each));
+  const approvers = step.approvers.map((each) => (each === seat ? updated : each));
   const next = { ...approval, steps: approval.steps.with(index, { ...step, approvers }) } as Approval;
-  return { next, events: checked.decision?.isLocked ? [{ type: 'step.undo-ended', step: index }] : [] };
+  // The event has the messages redrawn without their Undo.
+  return { next, events: updated.decision?.isLocked ? [{ type: 'step.undo-ended', step: index }] : [] };
 }
 
 /** Whether an edit of the field that names this step's approvers can still take away an Undo. */
@@ -39,13 +47,16 @@ export const undosTiedToMembership = (approval: Approval, by: PersonId, at: Inst
       return MEMBER_LIST_TYPES.includes(source.type) && dependsOnLookup(step, approver);
     });
 
-/** The seat whose decision has ended the step, and could be undone unless it is locked. */
+/** The seat whose decision has ended the step, and could be undone if it weren't locked. */
 function undoableSeatIn(approval: Approval, index: number, at: Instant): Approver | undefined {
   const step = approval.steps[index];
   if (step === undefined || step.status === 'open') return undefined;
   return step.approvers.find((seat) => {
     const by = deciderOf(seat);
-    const checked = by && checkWithdrawal(approval, { type: 'withdraw', by, step: index }, at);
-    return checked !== undefined && (checked.ok || checked.error === 'no-longer-asked');
+    if (by === undefined) return false;
+    const checked = checkWithdrawal(approval, { type: 'withdraw', by, step: index }, at);
+    // `no-longer-asked` is the lock's own refusal, and is checked last, so nothing else is in the way. The seat has to
+    // count, or no later lookup could unlock it.
+    return checked.ok || checked.error === 'no-longer-asked';
   });
 }
