@@ -34,7 +34,7 @@ function keepIfWanted(approval: Approval, index: number, source: FieldSource): A
   const step = approval.steps[index];
   const isWanted =
     step !== undefined &&
-    (isStillNeeded(approval, step, source) || withOtherRows(approval.steps, step).some(hasObjection));
+    (isStillNeeded(approval, step, source) || withOtherRows(approval.steps, step).some(isContested));
   return isWanted ? keepIfFilledIn(approval, index, source) : { next: approval, events: [] };
 }
 
@@ -99,6 +99,9 @@ function dropStep(approval: PendingApproval, index: number, source: FieldSource,
 const isStillNeeded = (approval: Approval, { when }: Step, source: FieldSource): boolean =>
   when === undefined || isNeeded(when, source.facts, fieldNamesOf(approval, source));
 
-/** Includes a request for changes, also one from an earlier round. */
-const hasObjection = (step: Step): boolean =>
+/**
+ * Wider than the verdict's `hasObjection`, which goes by each approver's last decision. This also counts an objection
+ * that Baton refused, one from another request, and one from an earlier round whose maker has approved since.
+ */
+const isContested = (step: Step): boolean =>
   standingObjectionIn(step) !== undefined || step.approvers.some(({ hasObjected }) => hasObjected);
