@@ -1,6 +1,6 @@
 import { checkCount, checkEach, checkInteger, checkUnique, type DefinitionFaults, faultIf } from '../shared/faults';
+import { isNightShift } from '../shared/steps/working-day';
 import type { Calendar } from './calendar';
-import { endsNextDay } from './dates';
 
 const MAX_SPANS = 50;
 const MAX_HOLIDAYS = 400;
@@ -54,9 +54,6 @@ function beginsDuring({ day, from }: Span, other: Span): boolean {
   if (day === other.day) return other.from <= from && (from < other.to || isNightShift(other));
   return day === (other.day % 7) + 1 && isNightShift(other) && from < other.to;
 }
-
-/** Invalid hours have their own fault, and shouldn't cause another on the next day. */
-const isNightShift = (span: Span): boolean => endsNextDay(span) && checkSpan('', span).length === 0;
 
 export function isDate(text: string): boolean {
   const [year, month, day] = (DATE.exec(text) ?? []).slice(1).map(Number);

@@ -20,5 +20,5 @@ export const mondayOf = (date: string): string => addDays(date, -((new Date(date
 export const datesBetween = (first: string, last: string): readonly string[] =>
   Array.from({ length: (Date.parse(last) - Date.parse(first)) / DAY_MS + 1 }, (_, n) => addDays(first, n));
 
-/** Whether hours such as 21:00 to 02:00 run past midnight. Times are `HH:MM`. */
+/** Whether hours such as 21:00 to 02:00 run past midnight. Equal times, which only Baton sets, mean 24 hours. */
 export const endsNextDay = ({ from, to }: { readonly from: string; readonly to: string }): boolean => to <= from;

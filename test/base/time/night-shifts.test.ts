@@ -64,3 +64,19 @@ it.each([
     overlaps ? ['c.hours[1]'] : [],
   );
 });
+
+it.each([
+  ['25:00', '02:00'],
+  ['24:00', '02:00'],
+  ['21:00', '02:0'],
+  ['21:00', '21:00'],
+])('blames only Sunday for its invalid hours from %s to %s, and not Monday too', (from, to) => {
+  const hours = [
+    { day: 7, from, to },
+    { day: 1, from: '01:00', to: '09:00' },
+  ];
+
+  expect(checkCalendar('c', { ...NIGHTS, hours }, time.isTimeZone).map(({ field }) => field)).toEqual([
+    expect.stringContaining('c.hours[0]'),
+  ]);
+});

@@ -19,6 +19,8 @@ function minutesSinceMidnight(time: string): number {
   return hours * HOUR_MINUTES + minutes || 0;
 }
 
-/** False while a time is only partly typed. */
+const TIME_OF_DAY = /^([01]\d|2[0-3]):[0-5]\d$/;
+
+/** For hours that a person has entered. False while a time is invalid or only partly typed. */
 export const isNightShift = ({ from, to }: Period): boolean =>
-  to < from && [from, to].every((time) => /^\d\d:\d\d$/.test(time));
+  to < from && TIME_OF_DAY.test(from) && TIME_OF_DAY.test(to);
