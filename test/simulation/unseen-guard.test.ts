@@ -6,12 +6,14 @@ import { judgeUnseenDay } from './unseen-day';
 
 const DAYS = 2;
 
+/** The walk through Baton's pages starts at the key `page:`. Every page's key sorts before `page;`, so it finds none. */
+const startingAfterAllPages: Tamper = rewritten('"page:"', '"page;"');
+
 const DEFECTS: readonly { name: string; sign: RegExp; tamper: Tamper }[] = [
   {
     name: 'never reads a page that the search left out',
     sign: /restricted page still says/,
-    // The walk through Baton's pages begins after the last one.
-    tamper: rewritten('"page:"', '"page;"'),
+    tamper: startingAfterAllPages,
   },
   {
     name: 'forgets whose address it looked up',
