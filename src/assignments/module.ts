@@ -103,7 +103,6 @@ export const assignments = {
   loadTrail: async (services, subject, person) =>
     (await import('./history/trail')).loadTrail(await openAssignments(services), subject, person),
 
-  listLaterRequests: null,
   sections: async (services) =>
     (await import('./calls')).sectionsOf(await openAssignments(services), await services.once(openCalls)),
   replacers: async (services) =>

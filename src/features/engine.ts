@@ -13,7 +13,8 @@ import type { PublishingEngine } from './webhooks/engine';
 export type EngineRecordType = RecordType & AuditedRecordType;
 
 /**
- * An engine supplies the members of a module, plus the members that each feature requires of engines.
+ * An engine supplies the members of a module, plus the members that each feature requires of engines. Those that
+ * only add to Health or History are optional. Erasure and audit must cover every engine.
  *
  * To add an engine:
  * - Create a folder beside `approvals/` whose `module.ts` exports an object that `satisfies Engine`.

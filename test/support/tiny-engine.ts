@@ -385,10 +385,5 @@ export const errands = {
     findForPerson: async () => ({}),
     listMentions: async () => ({ mentions: [], isCut: false }),
   }),
-  listLaterRequests: null,
-  listDelayedWork: async () => (async function* () {})(),
-  countWaitingForShare: async () => ({}),
   listNeedingMail: none,
-  unmatchedNames: none,
-  listNameRefreshes: none,
 } satisfies Engine;

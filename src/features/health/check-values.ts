@@ -15,7 +15,7 @@ export async function checkValues(
 ): Promise<void> {
   const { clock, queue } = services;
   const startedAt = clock.now();
-  const all = await gather(engines, (engine) => engine.listNameRefreshes(services));
+  const all = await gather(engines, (engine) => engine.listNameRefreshes?.(services));
   const due = all.filter(({ id }) => id >= from).sort((one, other) => (one.id < other.id ? -1 : 1));
 
   const done = new Set<NameRefresh>();

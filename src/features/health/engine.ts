@@ -24,11 +24,11 @@ export type EngineWithHealthChecks = {
   /**
    * For each of the engine's active settings, lists the names that its conditions use but that match nothing in Jira.
    */
-  readonly unmatchedNames: Lazy<readonly UnmatchedNamesView[]>;
+  readonly unmatchedNames?: Lazy<readonly UnmatchedNamesView[]>;
   /** Each finds the IDs of the values that some settings name, follows renames, and lists what matches nothing. */
-  readonly listNameRefreshes: Lazy<readonly NameRefresh[]>;
+  readonly listNameRefreshes?: Lazy<readonly NameRefresh[]>;
   /** Lists the stored work that waits after a failed attempt, page by page. Calls neither Jira nor Confluence. */
-  readonly listDelayedWork: Lazy<AsyncIterable<readonly DelayedWork[]>>;
+  readonly listDelayedWork?: Lazy<AsyncIterable<readonly DelayedWork[]>>;
   /** Counts the engine's work that waits for the site's share, up to `most`. */
-  readonly countWaitingForShare: (services: Services, most: number) => Promise<Partial<Record<NewWork, number>>>;
+  readonly countWaitingForShare?: (services: Services, most: number) => Promise<Partial<Record<NewWork, number>>>;
 };

@@ -34,7 +34,7 @@ export const health = (engines: readonly EngineWithHealthChecks[]) =>
     async calls(services) {
       const { createHealthCalls } = await import('./calls');
       const { createBatchCall } = await import('./batch');
-      const unmatchedNames = () => gather(engines, (engine) => engine.unmatchedNames(services));
+      const unmatchedNames = () => gather(engines, (engine) => engine.unmatchedNames?.(services));
       const share = async () => (await import('./share')).buildShareView(services, engines);
       const products = async () => (await import('./products')).checkProducts(services, engines);
       return [

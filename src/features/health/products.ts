@@ -63,7 +63,7 @@ function productAlert(product: Product, since: number): TimedAlert {
 async function loadWaitingWork(services: Services, engines: readonly EngineWithHealthChecks[]): Promise<WorkList> {
   const [messages, ...lists] = await Promise.all([
     loadFirstPages(listWaitingMessages(services)),
-    ...engines.map(async (engine) => loadFirstPages(await engine.listDelayedWork(services))),
+    ...engines.flatMap((engine) => engine.listDelayedWork?.(services).then(loadFirstPages) ?? []),
   ]);
   const delayed = lists.flatMap(({ work }) => work).map((item) => ({ ...item, product: productOf(item) }));
   return {

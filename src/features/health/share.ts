@@ -13,7 +13,9 @@ export async function buildShareView(
   engines: readonly EngineWithHealthChecks[],
 ): Promise<ShareView | undefined> {
   const { clock, quota } = services;
-  const counts = await Promise.all(engines.map((engine) => engine.countWaitingForShare(services, MAX_COUNTED)));
+  const counts = await Promise.all(
+    engines.flatMap((engine) => engine.countWaitingForShare?.(services, MAX_COUNTED) ?? []),
+  );
   const { starts = 0, routing = 0 } = counts.reduce((all, engineCounts) => Object.assign(all, engineCounts), {});
   const until = await quota.bulkWaitsUntil();
   const jobsWaitUntil = until > clock.now() ? until : undefined;
