@@ -11,7 +11,7 @@ import * as ofRetention from '../../src/features/retention/tasks';
 import * as ofSiteCheck from '../../src/features/site-check/tasks';
 import * as ofWebhooks from '../../src/features/webhooks/tasks';
 import { slackTask } from '../../src/messaging/bridge/requests/tasks';
-import { channelTurnTask } from '../../src/messaging/delivery/default-channel/tasks';
+import { memberBatchTask } from '../../src/messaging/delivery/default-channel/tasks';
 import { listTask } from '../../src/messaging/delivery/lists/tasks';
 import * as ofDigests from '../../src/messaging/digest/tasks';
 import * as ofPeople from '../../src/site/people/tasks';
@@ -40,7 +40,7 @@ export const TASKS = [
   submitRequestTask,
   replacementTask,
   listTask,
-  channelTurnTask,
+  memberBatchTask,
   figuresTask,
   checkValuesTask,
   ...FILES.flatMap((each) => Object.values(each)),

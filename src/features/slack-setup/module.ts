@@ -22,11 +22,11 @@ export const slackSetup = {
   changeWords: async () => [(await import('./change-words')).slackChangeWords],
   async tasks({ bridge, channelReaders }) {
     const { slackTask } = await import('../../messaging/bridge/requests/tasks');
-    const { channelTurnTask } = await import('../../messaging/delivery/default-channel/tasks');
+    const { memberBatchTask } = await import('../../messaging/delivery/default-channel/tasks');
     return [
       slackTask.handledBy(({ slack }) => bridge.runTask(slack)),
-      channelTurnTask.handledBy(
-        ({ check }) => channelReaders.runTurn(check),
+      memberBatchTask.handledBy(
+        ({ check }) => channelReaders.runBatchTask(check),
         () => 'routine',
       ),
     ];
@@ -38,7 +38,7 @@ export const slackSetup = {
       run: ({ workspaceMaintenance }) => workspaceMaintenance.repairMessages(),
     },
     { name: 'check-slack', when: 'daily', run: async (services) => (await openSlackSetup(services)).daily() },
-    { name: 'check-channel-members', when: 'daily', run: ({ channelReaders }) => channelReaders.queueDueTurns() },
+    { name: 'check-channel-members', when: 'daily', run: ({ channelReaders }) => channelReaders.queueDueBatches() },
     {
       name: 'disconnect-slack',
       when: 'uninstall',

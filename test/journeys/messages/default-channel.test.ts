@@ -221,7 +221,7 @@ describe('unknown access', () => {
   });
 });
 
-describe('a channel with more members than one turn checks', () => {
+describe('a channel with more members than one batch has', () => {
   const inChannel = (handle: string) => ({ team: TEAM, channel: RELEASES, user: slackUserId(handle) });
   const HANDLES = Array.from({ length: 110 }, (_, nth) => `p${100 + nth}`);
   const LAST_MEMBER = accountId('p209');
@@ -259,7 +259,7 @@ describe('a channel with more members than one turn checks', () => {
     expect(await closedSpaces(story)).toMatchObject([{ cause: 'space-closed-to-channel', spaces: ['SHOP'] }]);
     expect(await ask(story, SHOP_2)).toEqual(DIRECT);
 
-    // The next pass finds nothing in its first turn.
+    // The next pass finds nothing in its first batch.
     story.sandbox.clock.advance(4 * DAY_MS);
     expect(await ask(story, SHOP_1, 'Second')).toEqual(DIRECT);
     await story.settle(20);
@@ -271,7 +271,7 @@ describe('a channel with more members than one turn checks', () => {
     expect([await closedSpaces(story), await ask(story, SHOP_1, 'Third')]).toEqual([[], POSTED]);
   });
 
-  it('has no member skipped if others leave between two turns', async () => {
+  it('has no member skipped if others leave between two batches', async () => {
     const story = await openLargeSite();
     hideShop(story, [accountId('p155')]);
     await story.start('Review');

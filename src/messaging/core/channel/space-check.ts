@@ -6,11 +6,11 @@ import { isInChannel } from './requests';
 
 /**
  * No one has chosen the default channel for a particular space, so it gets a space's titles only if its members can open
- * that space. Baton goes through the members in turns. A "pass" is all the turns from the first member to the last, or
- * to the first one who can't open the space.
+ * that space. Baton goes through the members in batches. A "pass" is all the batches from the first member to the last,
+ * or to the first one who can't open the space.
  */
 
-export const MEMBERS_PER_TURN = 50;
+export const MEMBERS_PER_BATCH = 50;
 const MAX_FRESH_DAYS = 7;
 
 /** Why a channel gets no titles of a space. These are stored as the reason of its requests. */
@@ -24,7 +24,7 @@ export const FIRST_PASS = 'channel-being-checked' satisfies Reason;
 export type SpaceCheck = {
   /** Stays until a whole pass has found none. */
   readonly obstacle?: ChannelObstacle | typeof FIRST_PASS;
-  /** The number of turns in the latest pass, and when the last of them ended. */
+  /** The number of batches in the latest pass, and when the last of them ended. */
   readonly turns: number;
   readonly checkedAt: Instant;
   readonly isUnfinished?: true;
@@ -38,7 +38,7 @@ export type SpaceCheck = {
 };
 
 /** `lastMember` is set if more members follow. */
-export type TurnResult = Pick<SpaceCheck, 'unproven' | 'lastMember'> & { readonly obstacle?: ChannelObstacle };
+export type BatchResult = Pick<SpaceCheck, 'unproven' | 'lastMember'> & { readonly obstacle?: ChannelObstacle };
 
 /** Whether the message is in a channel that its step didn't name. A notice to a channel always names it. */
 export const isInDefaultChannel = (
@@ -46,29 +46,29 @@ export const isInDefaultChannel = (
   { groupOf }: Pick<Snapshot, 'groupOf'>,
 ): boolean => isInChannel(row) && groupOf(row.step)?.delivery?.channel === undefined;
 
-/** A longer pass counts for longer, so that a large channel costs about one turn a day. */
-export function isTurnDue({ obstacle, turns, checkedAt, isUnfinished }: SpaceCheck, at: Instant): boolean {
+/** A longer pass counts for longer, so that a large channel costs about one batch a day. */
+export function isBatchDue({ obstacle, turns: batches, checkedAt, isUnfinished }: SpaceCheck, at: Instant): boolean {
   const ageMs = at - checkedAt;
-  // The task for the next turn was lost, or waits for the site's share.
+  // The task for the next batch was lost, or waits for the site's share.
   if (isUnfinished) return ageMs >= HOUR_MS;
   // An admin who has just granted access shouldn't have to wait for a day.
-  if (obstacle !== undefined && turns === 1) return ageMs >= HOUR_MS;
-  return ageMs >= Math.min(turns, MAX_FRESH_DAYS) * DAY_MS;
+  if (obstacle !== undefined && batches === 1) return ageMs >= HOUR_MS;
+  return ageMs >= Math.min(batches, MAX_FRESH_DAYS) * DAY_MS;
 }
 
-export function afterTurn(before: SpaceCheck | undefined, result: TurnResult, at: Instant): SpaceCheck {
-  const turn = { turns: before?.isUnfinished ? before.turns + 1 : 1, checkedAt: at };
-  if (result.obstacle !== undefined) return { ...turn, obstacle: result.obstacle, unproven: [] };
+export function afterBatch(before: SpaceCheck | undefined, result: BatchResult, at: Instant): SpaceCheck {
+  const progress = { turns: before?.isUnfinished ? before.turns + 1 : 1, checkedAt: at };
+  if (result.obstacle !== undefined) return { ...progress, obstacle: result.obstacle, unproven: [] };
 
   const unproven = [...(before?.isUnfinished ? before.unproven : []), ...result.unproven];
   const { lastMember } = result;
-  if (lastMember === undefined) return { ...turn, unproven };
+  if (lastMember === undefined) return { ...progress, unproven };
   const obstacle = before === undefined ? FIRST_PASS : before.obstacle;
-  return { ...turn, unproven, obstacle, isUnfinished: true, lastMember };
+  return { ...progress, unproven, obstacle, isUnfinished: true, lastMember };
 }
 
 /** Applies the result of checking the `unproven` members on another work item. */
-export const afterRecheck = (before: SpaceCheck, { obstacle, unproven }: TurnResult): SpaceCheck =>
+export const afterRecheck = (before: SpaceCheck, { obstacle, unproven }: BatchResult): SpaceCheck =>
   obstacle === undefined
     ? { ...before, unproven }
     : { ...before, obstacle, unproven: [], isUnfinished: undefined, lastMember: undefined };

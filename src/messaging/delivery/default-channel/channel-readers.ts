@@ -2,7 +2,7 @@ import type { Store, TaskQueue } from '../../../base/ports';
 import { DAY_MS, MAX_DELAY_SECONDS } from '../../../base/shared/durations';
 import { unlessRefused } from '../../../base/shared/errors';
 import type { Subject } from '../../../site/subjects/core/model';
-import { afterRecheck, afterTurn, isTurnDue } from '../../core/channel/space-check';
+import { afterBatch, afterRecheck, isBatchDue } from '../../core/channel/space-check';
 import type { ChannelMessage, Reason } from '../../core/model';
 import type { Connections } from '../../workspaces/connections';
 import { createMemberAccess, type MemberAccessDeps } from './member-access';
@@ -15,7 +15,7 @@ import {
   saveCheck,
   toCheckTarget,
 } from './stored-checks';
-import { channelTurnTask } from './tasks';
+import { memberBatchTask } from './tasks';
 
 type Deps = MemberAccessDeps & {
   store: Pick<Store, 'listPlain'>;
@@ -26,28 +26,29 @@ type Deps = MemberAccessDeps & {
 export type ChannelReaders = ReturnType<typeof createChannelReaders>;
 
 /** Slack answers 100 lookups of users a minute, and clicks need some of them. */
-const TURN_GAP_SECONDS = 60;
+const BATCH_GAP_SECONDS = 60;
 const MAX_KEPT_OUT = 50;
 
 /**
- * Knows whether the members of a default channel can open a space: see `core/channel/space-check.ts`. A message takes the
- * turn that is due, and queued tasks take the rest of that pass.
+ * Knows whether the members of a default channel can open a space: see `core/channel/space-check.ts`. A message checks
+ * the batch that is due, and queued tasks check the rest of that pass.
  */
 export function createChannelReaders(deps: Deps) {
   const { store, clock, queue, connections } = deps;
-  const { checkTurn, recheckUsers, standsForSpace } = createMemberAccess(deps);
+  const { checkMembersAfter, recheckUsers, standsForSpace } = createMemberAccess(deps);
 
   /** Why the channel may not read the title of this unrestricted subject. `setting` has led to the message. */
   async function findObstacle(place: ChannelMessage, subject: Subject, setting?: string): Promise<Reason | undefined> {
     const target = toCheckTarget(place, subject, clock.now());
     const stored = await loadCheck(store, checkKeyOf(target));
     const current = stored && (await recheckUnproven(target, stored));
-    const check = current === undefined || isTurnDue(current, clock.now()) ? await takeTurn(target, current) : current;
+    const check =
+      current === undefined || isBatchDue(current, clock.now()) ? await checkMemberBatch(target, current) : current;
     if (check.obstacle !== undefined && setting !== undefined) await noteKeptOut(check, target, setting);
     return check.obstacle;
   }
 
-  /** For Health. A new sample also keeps the space in use, while the daily job takes all of its turns. */
+  /** For Health. A new sample also keeps the space in use, while the daily job checks all of its batches. */
   async function noteKeptOut(check: StoredCheck, target: CheckTarget, setting: string): Promise<void> {
     if (check.keptOut.includes(setting) && target.sampledAt - check.sampledAt < DAY_MS) return;
     const keptOut = [...check.keptOut.filter((each) => each !== setting), setting].slice(-MAX_KEPT_OUT);
@@ -61,13 +62,13 @@ export function createChannelReaders(deps: Deps) {
     return saveUnlessOvertaken(stored, { ...stored, ...afterRecheck(stored, result), ...target });
   }
 
-  async function takeTurn(target: CheckTarget, before: StoredCheck | undefined): Promise<StoredCheck> {
-    const result = await checkTurn(target, before?.lastMember);
-    const check = afterTurn(before, result, clock.now());
+  async function checkMemberBatch(target: CheckTarget, before: StoredCheck | undefined): Promise<StoredCheck> {
+    const result = await checkMembersAfter(target, before?.lastMember);
+    const check = afterBatch(before, result, clock.now());
     const keptOut = check.obstacle === undefined ? [] : (before?.keptOut ?? []);
     const next: StoredCheck = { v: 1, ...target, ...check, keptOut };
     const saved = await saveUnlessOvertaken(before, next);
-    if (saved === next && next.isUnfinished) await queue.push('commands', taskFor(next), TURN_GAP_SECONDS);
+    if (saved === next && next.isUnfinished) await queue.push('commands', taskFor(next), BATCH_GAP_SECONDS);
     return saved;
   }
 
@@ -82,11 +83,12 @@ export function createChannelReaders(deps: Deps) {
   }
 
   /** If the sample or the channel can't be used any more, the space's next message continues instead. */
-  async function runTurn(key: string): Promise<void> {
+  async function runBatchTask(key: string): Promise<void> {
     const stored = await loadCheck(store, key);
-    if (stored === undefined || !(stored.isUnfinished || isTurnDue(stored, clock.now()))) return;
+    if (stored === undefined || !(stored.isUnfinished || isBatchDue(stored, clock.now()))) return;
     const { team, channel, sample, sampledAt } = stored;
-    if (await standsForSpace(stored)) await unlessRefused(takeTurn({ team, channel, sample, sampledAt }, stored));
+    if (await standsForSpace(stored))
+      await unlessRefused(checkMemberBatch({ team, channel, sample, sampledAt }, stored));
   }
 
   /** For previews. It goes by the last check, and asks no one. */
@@ -97,9 +99,9 @@ export function createChannelReaders(deps: Deps) {
     listChecksInUse(store, (await connections.all()).connections, clock.now());
 
   /** Continues the passes whose task was lost, and checks the closed spaces again, so that Health stays true. */
-  async function queueDueTurns(): Promise<void> {
+  async function queueDueBatches(): Promise<void> {
     const due = (await listInUse()).filter(
-      (check) => (check.isUnfinished || check.obstacle !== undefined) && isTurnDue(check, clock.now()),
+      (check) => (check.isUnfinished || check.obstacle !== undefined) && isBatchDue(check, clock.now()),
     );
     const delayOf = (index: number): number => Math.floor((index * MAX_DELAY_SECONDS) / due.length);
     await queue.pushAll(
@@ -108,7 +110,7 @@ export function createChannelReaders(deps: Deps) {
     );
   }
 
-  return { findObstacle, isKnownAsClosed, runTurn, queueDueTurns, listInUse };
+  return { findObstacle, isKnownAsClosed, runBatchTask, queueDueBatches, listInUse };
 }
 
-const taskFor = (check: StoredCheck) => channelTurnTask.of({ type: 'check-channel-members', check: checkKeyOf(check) });
+const taskFor = (check: StoredCheck) => memberBatchTask.of({ type: 'check-channel-members', check: checkKeyOf(check) });

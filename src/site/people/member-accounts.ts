@@ -1,24 +1,24 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import type { Clock, Store } from '../../../base/ports';
-import { createCache } from '../../../base/runtime/cache';
+import type { Clock, Store } from '../../base/ports';
+import { createCache } from '../../base/runtime/cache';
 import {
   type AccountId,
   type SlackTeamId,
   type SlackUserId,
   toAccountId,
   toSlackUserId,
-} from '../../../base/shared/brand';
-import { DAY_MS } from '../../../base/shared/durations';
-import { PermanentError } from '../../../base/shared/errors';
-import { inChunks, inParallelUpTo } from '../../../base/shared/parallel';
-import type { Jira } from '../../../clients/atlassian/jira/jira';
-import type { SlackClient } from '../../../clients/slack/client';
-import { type AccountSearch, findAccountsByEmails } from '../../../site/people/account-search';
-import { normalizeEmail, slackUserKey } from '../../../site/people/core/identity';
-import type { SlackMember } from '../../../site/people/core/model';
-import type { Links } from '../../../site/people/links';
-import { createPersonCache } from '../../../site/people/person-cache';
+} from '../../base/shared/brand';
+import { DAY_MS } from '../../base/shared/durations';
+import { PermanentError } from '../../base/shared/errors';
+import { inChunks, inParallelUpTo } from '../../base/shared/parallel';
+import type { Jira } from '../../clients/atlassian/jira/jira';
+import type { SlackClient } from '../../clients/slack/client';
+import { type AccountSearch, findAccountsByEmails } from './account-search';
+import { normalizeEmail, slackUserKey } from './core/identity';
+import type { SlackMember } from './core/model';
+import type { Links } from './links';
+import { createPersonCache } from './person-cache';
 
 export type MemberAccountDeps = {
   store: Pick<Store, 'getMany' | 'setMany'>;
