@@ -18,7 +18,7 @@ import type { ApprovalTurn } from '../../core/turns/turn';
 import { TURN_RULES } from '../../core/turns/turn-rules';
 import { stuckStepText } from '../../core/words';
 import type { Approval } from '../../schema/approval-schema';
-import { VARIABLES } from '../catalog-parts';
+import { VARIABLES } from '../default-texts/parts';
 import { approvalView } from '../hidden';
 import { isNews } from '../keys';
 import { unansweredAtDeadlineNotes } from '../messages/open-questions';

@@ -1,5 +1,5 @@
-import type { CatalogEntries } from '../../messaging/templates/catalog';
-import { CHANGED, COMMON, ON_PAGE, OPEN, RESTART, type VARIABLES } from './catalog-parts';
+import type { CatalogEntries } from '../../../messaging/templates/catalog';
+import { CHANGED, COMMON, ON_PAGE, OPEN, RESTART, type VARIABLES } from './parts';
 
 const withButton = (label: string) => ({ ...ON_PAGE, buttons: [label, ...ON_PAGE.buttons] });
 

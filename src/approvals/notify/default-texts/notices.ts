@@ -1,6 +1,6 @@
-import type { CatalogEntries } from '../../messaging/templates/catalog';
-import { ACCESS_CONTACT, COMMON, ON_PAGE, OPEN, RESTART, type VARIABLES } from './catalog-parts';
-import { EDIT_ENTRIES } from './edit-catalog';
+import type { CatalogEntries } from '../../../messaging/templates/catalog';
+import { EDIT_ENTRIES } from './edits';
+import { ACCESS_CONTACT, COMMON, ON_PAGE, OPEN, RESTART, type VARIABLES } from './parts';
 
 /** Messages other than requests and outcomes, such as notices about a change, a question or a problem. */
 export const NOTICE_ENTRIES = {

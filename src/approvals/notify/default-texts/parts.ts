@@ -1,4 +1,4 @@
-import { variable } from '../../messaging/templates/variables';
+import { variable } from '../../../messaging/templates/variables';
 
 /** The variables, examples and phrases that the catalogs of approval messages share. */
 
