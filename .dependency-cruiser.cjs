@@ -45,7 +45,8 @@ const FLOORS = {
     '^(src/approvals/(?:overview|history|existing)/)',
     '^(src/approvals/(?:panel|settings|people)/)',
     '^(src/approvals/(?:slack|web-api|workflow|macro)/)',
-    '^src/approvals/(?:module|relay|subject-sync|crowd-pace|notifier|calls|background|integrations)\\.ts$',
+    '^src/approvals/busy-subject/',
+    '^src/approvals/(?:module|relay|notifier|calls|background|integrations)\\.ts$',
   ],
   assignments: [
     '^src/assignments/(?:schema|core)/',

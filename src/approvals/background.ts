@@ -47,7 +47,7 @@ export function handleTasks(
     upkeepTask.handledBy((task) => runEach(log, 'upkeep', [task.upkeep].flat(), upkeep.run)),
     readTask.handledBy(({ approvals }) => refreshFromSubject(services, approvals)),
     subjectSyncTask.handledBy(async ({ subject }) =>
-      (await import('./subject-sync')).syncSubject(services, await openNotifier(), subject),
+      (await import('./busy-subject/subject-sync')).syncSubject(services, await openNotifier(), subject),
     ),
     searchTask.handledBy(async (task) =>
       task.kind === 'page' ? (await openPageSearch(services)).resume(task) : (await openWorkItemSearch(services))(task),

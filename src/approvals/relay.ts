@@ -12,6 +12,15 @@ import { withCause } from '../messaging/core/trace';
 import { forgetMessageTexts } from '../messaging/delivery/history/forget-texts';
 import { noteLeftOut } from '../messaging/delivery/history/left-out';
 import { redrawAll, redrawRows } from '../messaging/delivery/sending/redraw-all';
+import { isCausedByEdit, slotOf } from './busy-subject/slots';
+import {
+  type LoadListed,
+  leavesSubjectToTask,
+  loadSharedVerdict,
+  queueSubjectSync,
+  reconcileApprovals,
+} from './busy-subject/subject-sync';
+import { loadSyncNote } from './busy-subject/sync-notes';
 import { outdates } from './core/content/outdated';
 import { isDirect } from './core/direct';
 import { awaitsRevision } from './core/editors/edit-state';
@@ -19,7 +28,6 @@ import type { ApprovalEvent } from './core/event';
 import type { Approval } from './core/model';
 import { scriptVerdictOf } from './core/verdict/for-scripts';
 import { labelsOfSeries } from './core/verdict/label-state';
-import { isCausedByEdit, turnOf } from './crowd-pace';
 import { LABELS_WRITE, PROPERTY_WRITE } from './notify/keys';
 import { newsRowsOf, planNews } from './notify/news/plan';
 import { claimAddressNotices, claimDelegateNotices } from './notify/planning/delegate-notices';
@@ -37,14 +45,6 @@ import { markSeries } from './process/series-marks';
 import type { ApprovalServices } from './services';
 import { toAuditEntry } from './store/entries';
 import type { StoredApproval } from './store/store';
-import { loadSyncNote } from './store/sync-notes';
-import {
-  type LoadListed,
-  leavesSubjectToTask,
-  loadVerdictInCrowd,
-  queueSubjectSync,
-  reconcileApprovals,
-} from './subject-sync';
 
 /**
  * The relay runs after an approval's record has changed. It has the stored clicks checked, and then turns the outbox's
@@ -93,8 +93,8 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     // Webhooks and routing rules are read after the record, so that all that were saved before the events hear of them.
     services.reads.expect([WEBHOOKS, ...listeners.flatMap(({ refs }) => refs)]);
     await answers.sendRefusals(approval, outbox);
-    const isCrowded = await leavesSubjectToTask(stored, loadListed);
-    await (isCrowded ? dispatchOwnPart(stored, outbox) : dispatchWithSubject(stored, outbox));
+    const isLeftToTask = await leavesSubjectToTask(stored, loadListed);
+    await (isLeftToTask ? dispatchOwnPart(stored, outbox) : dispatchWithSubject(stored, outbox));
   }
 
   async function dispatchWithSubject(stored: StoredApproval, outbox: Outbox): Promise<void> {
@@ -124,7 +124,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     if (approval.automatic && isStarting) await chargeForLargeStart(services, messageCount);
   }
 
-  /** Leaves to a task all that needs the subject's other approvals: see `subject-sync.ts`. */
+  /** Leaves to a task all that needs the subject's other approvals: see `busy-subject/subject-sync.ts`. */
   async function dispatchOwnPart(stored: StoredApproval, outbox: Outbox): Promise<void> {
     const { state: approval } = stored;
     const currentSnapshot = withCause(stored.outbox, snapshot(stored));
@@ -132,7 +132,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     const note = await loadSyncNote(services.store, stored);
     // A webhook's event carries the verdict, which only a read of the others gives.
     if (isPublishedTo(await loadWebhooks(services.store), outbox)) {
-      const verdict = note?.verdict ?? (await loadVerdictInCrowd(services, approval));
+      const verdict = note?.verdict ?? (await loadSharedVerdict(services, approval));
       await publish(approvalPublication(stored, outbox, verdict));
     }
     if (approval.subject.kind === 'work-item' && outbox.some(mayChangeVerdict)) await tellListeners(approval, outbox);
@@ -249,17 +249,17 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     return (await approvals.load(stored.state.id)) ?? stored;
   }
 
-  /** Returns whether the events stay in the outbox for a later relay: see `crowd-pace.ts`. */
-  async function waitForTurn(stored: StoredApproval, loadListed: LoadListed): Promise<boolean> {
+  /** Returns whether the events stay in the outbox for a later relay: see `busy-subject/slots.ts`. */
+  async function waitForSlot(stored: StoredApproval, loadListed: LoadListed): Promise<boolean> {
     const { state: approval, outbox, submitted } = stored;
     const edit = outbox.find(isCausedByEdit);
     if (edit === undefined || submitted?.length || !(await leavesSubjectToTask(stored, loadListed))) return false;
-    const turnAt = turnOf(approval, await loadListed(stored), edit.at);
-    if (turnAt <= clock.now()) return false;
-    // Searches don't wait for the turn. The sweep comes here too, when the sync is long done.
+    const slotAt = slotOf(approval, await loadListed(stored), edit.at);
+    if (slotAt <= clock.now()) return false;
+    // Searches don't wait for the slot. The sweep comes here too, when the sync is long done.
     const isSynced = async () => (await loadSyncNote(services.store, stored)) !== undefined;
     await queueSubjectSync(services, approval.subject, isSynced);
-    await approvals.queueRelay(approval.id, turnAt);
+    await approvals.queueRelay(approval.id, slotAt);
     return true;
   }
 
@@ -273,7 +273,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     };
     async function load(): Promise<StoredApproval | undefined> {
       const stored = await approvals.load(id);
-      return stored && (await waitForTurn(stored, loadListed)) ? undefined : stored;
+      return stored && (await waitForSlot(stored, loadListed)) ? undefined : stored;
     }
     const { announce } = createRelay({
       records: approvals.records,

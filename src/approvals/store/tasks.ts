@@ -31,7 +31,7 @@ export const accessCheckTask = defineTask(
 /** Makes these approvals reread their subject, which differs from what they last saw. */
 export const readTask = defineTask(z.object({ type: z.literal('read-subject'), approvals: z.array(approval) }));
 
-/** Updates a crowded subject's property, and its approvals' notes about each other. */
+/** Updates a busy subject's property, and its approvals' notes about each other. */
 export const subjectSyncTask = defineTask(
   z.object({ type: z.literal('sync-subject'), subject: z.object({ kind: z.enum(SUBJECT_KINDS), id: z.string() }) }),
 );

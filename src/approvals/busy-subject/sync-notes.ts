@@ -3,10 +3,10 @@ import type { Store } from '../../base/ports';
 import { type Instant, toApprovalId } from '../../base/shared/brand';
 import { type ScriptVerdict, scriptVerdictOf } from '../core/verdict/for-scripts';
 import type { VerdictState } from '../core/verdict/verdict';
-import type { StoredApproval } from './store';
+import type { StoredApproval } from '../store/store';
 
 /**
- * A read of all approvals of a crowded subject leaves a note for each relay that is still to come. A note says that
+ * A read of all approvals of a busy subject leaves a note for each relay that is still to come. A note says that
  * a sync covers the approval's events up to `sequence`. It also has a verdict from after those events, for webhooks.
  */
 
@@ -20,7 +20,7 @@ const note = z.object({
   verdict: z.optional(z.object({ holds: z.literal(false), outdated: z.boolean(), verdict })),
 });
 
-/** Outlasts the last turn in `crowd-pace.ts`. */
+/** Outlasts the last slot in `slots.ts`. */
 const TTL_SECONDS = 15 * 60;
 
 const keyOf = ({ id }: StoredApproval): string => `sync-note:${id}`;

@@ -1,30 +1,28 @@
-import type { StoreRef } from '../base/ports';
-import { queueKeptTask } from '../base/runtime/background/kept-tasks';
-import type { ApprovalId } from '../base/shared/brand';
-import type { RecordNotifier } from '../messaging/delivery/services';
-import { notificationKey } from '../messaging/delivery/store';
-import { type SubjectKey, subjectRef } from '../site/subjects/core/model';
-import { isSubjectGone } from './core/approval';
-import type { ApprovalEvent } from './core/event';
-import type { Approval } from './core/model';
-import { type ScriptVerdict, scriptVerdictOf } from './core/verdict/for-scripts';
-import { MAX_AT_ONCE } from './crowd-pace';
-import { PROPERTY_WRITE } from './notify/keys';
-import { cancelOverruledOrUndone } from './process/outcome/overruling';
-import { spreadRejections } from './process/outcome/spread-rejections';
-import { hasUnannouncedMarks, markSeries } from './process/series-marks';
-import type { ApprovalServices } from './services';
-import type { StoredApproval } from './store/store';
-import { saveSyncNotes } from './store/sync-notes';
-import { subjectSyncTask } from './store/tasks';
+import type { StoreRef } from '../../base/ports';
+import { queueKeptTask } from '../../base/runtime/background/kept-tasks';
+import type { ApprovalId } from '../../base/shared/brand';
+import type { RecordNotifier } from '../../messaging/delivery/services';
+import { notificationKey } from '../../messaging/delivery/store';
+import { type SubjectKey, subjectRef } from '../../site/subjects/core/model';
+import { isSubjectGone } from '../core/approval';
+import type { ApprovalEvent } from '../core/event';
+import type { Approval } from '../core/model';
+import { type ScriptVerdict, scriptVerdictOf } from '../core/verdict/for-scripts';
+import { PROPERTY_WRITE } from '../notify/keys';
+import { cancelOverruledOrUndone } from '../process/outcome/overruling';
+import { spreadRejections } from '../process/outcome/spread-rejections';
+import { hasUnannouncedMarks, markSeries } from '../process/series-marks';
+import type { ApprovalServices } from '../services';
+import type { StoredApproval } from '../store/store';
+import { subjectSyncTask } from '../store/tasks';
+import { BUSY_ABOVE, MAX_AT_ONCE } from './limits';
+import { saveSyncNotes } from './sync-notes';
 
 /**
- * Part of a relay reads all approvals of its subject. An edit or a timer can reach all of them at once, so on a crowded
+ * Part of a relay reads all approvals of its subject. An edit or a timer can reach all of them at once, so on a busy
  * subject that part would cost with the square of their number. There, their relays leave it to one task.
  */
 
-/** A subject with more approvals than this is crowded. */
-const MAX_UNCROWDED = 10;
 /** The relays within this time share a task. */
 const WINDOW_SECONDS = 30;
 /** The task starts this long after its window, because the clocks of two functions can differ. */
@@ -50,10 +48,10 @@ const waitsForSync = ({ state, outbox }: StoredApproval): boolean =>
 export type LoadListed = (stored: StoredApproval) => Promise<readonly ApprovalId[]>;
 
 export const leavesSubjectToTask = async (stored: StoredApproval, loadListed: LoadListed): Promise<boolean> =>
-  waitsForSync(stored) && (await loadListed(stored)).length > MAX_UNCROWDED;
+  waitsForSync(stored) && (await loadListed(stored)).length > BUSY_ABOVE;
 
 /** Reads the verdict for a webhook's event, and shares the read with the relays that don't wait for the task. */
-export async function loadVerdictInCrowd(services: ApprovalServices, approval: Approval): Promise<ScriptVerdict> {
+export async function loadSharedVerdict(services: ApprovalServices, approval: Approval): Promise<ScriptVerdict> {
   const onSubject = await services.loadApprovals(approval.subject);
   const at = services.clock.now();
   // The notes promise a sync that starts after this read.
@@ -82,7 +80,7 @@ export async function queueSubjectSync(
   await store.setMany([{ key: window.key, value: at + WINDOW_SECONDS * 1_000 }], WINDOW_SECONDS);
 }
 
-/** Does once what the relays of a crowded subject have left. */
+/** Does once what the relays of a busy subject have left. */
 export async function syncSubject(
   services: ApprovalServices,
   notifier: Pick<RecordNotifier, 'snapshot'>,
