@@ -56,3 +56,34 @@ function entriesOf(part: PartFingerprint | undefined): readonly string[] {
   const { excerpt, passages = [] } = part;
   return excerpt.endsWith('…') ? passages.map((passage) => passage.slice(PASSAGE_HASH_CHARS)) : excerpt.split('\n');
 }
+
+/**
+ * Joins successive changes into one for each part. Parts that were changed back are left out, unless nothing else would
+ * remain. So an edit and its undoing still name the part that they touched.
+ */
+export function mergeByPart(changes: readonly ContentChange[]): readonly ContentChange[] {
+  const byPart = new Map<string, ContentChange>();
+  for (const change of changes) {
+    const earlier = byPart.get(change.part);
+    byPart.set(change.part, earlier === undefined ? change : mergeChanges(earlier, change));
+  }
+  const merged = [...byPart.values()];
+  const lasting = merged.filter((change) => !isChangedBack(change));
+  return lasting.length > 0 ? lasting : merged;
+}
+
+/** `ContentChange` explains the values of `extent`. */
+function mergeChanges(earlier: ContentChange, later: ContentChange): ContentChange {
+  if (later.extent === 'unquoted') return later;
+  const areWholeValues = earlier.extent === undefined && later.extent === undefined;
+  if (areWholeValues) return { ...later, before: earlier.before };
+  // A change that isn't visible in the text doesn't replace a quote.
+  if (later.extent === 'structure') return earlier;
+  // A long text keeps its last quote, as one of several changes.
+  return { ...later, extent: 'passages' };
+}
+
+export function isChangedBack({ before, after, extent }: ContentChange): boolean {
+  const quoteMayHideChange = extent === 'structure' || extent === 'unquoted' || after.endsWith('…');
+  return before === after && !quoteMayHideChange;
+}

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { withEdit } from '../../../../src/approvals/core/content/edit-log';
+import { withEdit } from '../../../../src/approvals/core/content/record-edit';
 import type { Approval } from '../../../../src/approvals/core/model';
 import { inMail, inMention, noticeTo } from '../../../support/approval-messages';
 import { BEN, changePolicy, decision, definition, fingerprint, terms, userStep } from '../../../support/builders';
