@@ -48,7 +48,7 @@ const listSchema = z.object({
 
 /**
  * The scopes and fields of all automatic definitions together. Every product event reads this row. `coversSteps` says
- * that `fields` includes those of the steps' conditions. Only in format 1 and earlier of the summary, it can be
+ * that `fields` includes those of the steps' conditions. Only in format 1 and earlier (no longer written), it is
  * missing, and then the summary is rebuilt.
  */
 const summary = defineDocument({

@@ -47,7 +47,7 @@ export const backlogRefsOf = (event: KnownSubjectEvent): readonly StoreRef[] =>
   event.type === 'project-deleted' ? [PACE_REF] : [PACE_REF, waitingRef(event.subject)];
 
 const pace = z.object({ minute: z.number(), slot: z.optional(z.number()), count: z.number() });
-/** Only in format 1 and earlier of the backlog: rows that each hold a single event. They are read and deleted. */
+/** Only in format 1 and earlier (no longer written): rows that each hold a single event. */
 const EARLIER_ROWS = { entity: 'subject', index: 'by-key', prefix: 'event:', limit: EVENTS_PER_RUN } as const;
 const earlierRow = z.object({ data: z.object({ v: z.literal(1), event: subjectTask.schema }) });
 
@@ -166,7 +166,7 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
 
     /**
      * Runs the task for a postponed event. The row may lack the event if storing it failed.
-     * Only in format 1 and earlier of the backlog, a deleted project was queued this way too, without a row.
+     * Only in format 1 and earlier (no longer written), a deleted project was queued this way too, without a row.
      */
     async runPostponed(event: KnownSubjectEvent): Promise<void> {
       const row = event.type === 'project-deleted' ? undefined : await waitingRows.load(event.subject);

@@ -19,7 +19,7 @@ const serial = z.optional(z.number());
 
 const row = z.object({
   version: z.number(),
-  /** The row's position in the index `by-turn`. Only in format 1 and earlier, a row can lack it. */
+  /** The row's position in the index `by-turn`. Only in format 1 and earlier (no longer written), it is missing. */
   turn: z.optional(z.string()),
   data: z.object({
     v: z.literal(1),
