@@ -39,7 +39,7 @@ it.each([
 });
 
 it('says when a row’s approval is final', () => {
-  const { label } = stateOf({ ...row(1), state: 'provisional', finalAt: Date.now() + MINUTE_MS });
+  const { label } = stateOf({ ...row(1), state: 'provisional', by: 'people', finalAt: Date.now() + MINUTE_MS });
 
   expect(label).toMatch(/^Approved, final .*\d:\d\d/);
 });
@@ -53,7 +53,7 @@ it('says that the people in a stuck row aren’t its approvers', () => {
 it('exports how a vote ended, and times only in UTC', () => {
   const votes = [[{ person: 'cleo' }, ' broke the tie']];
   const closed = { outcome: 'approved', at: NOW, by: ['cleo'], steps: [], votes, isArchived: false } as const;
-  const provisional = { ...row(1), state: 'provisional', finalAt: Date.UTC(2099, 0, 2), closed } as const;
+  const provisional = { ...row(1), state: 'provisional', by: 'people', finalAt: Date.UTC(2099, 0, 2), closed } as const;
 
   const cells = cellsOf(provisional, { nameOf: (id) => id.toUpperCase() }, 'https://site.example');
 

@@ -93,11 +93,11 @@ describe('the approvals panel', () => {
   });
 
   it.each([
-    [{ state: 'approved', lapsed: true }, 'No longer valid'],
-    [{ state: 'approved', outdated: true }, 'Outdated'],
-    [{ state: 'cancelled', outdated: true }, 'Cancelled'],
-  ] as const)('labels an approval with %o as “%s”', (more, label) => {
-    expect(toDone({ startedAt: NOW, progress: more }, String).badge?.label).toBe(label);
+    ['lapsed', 'No longer valid'],
+    ['outdated', 'Outdated'],
+    ['cancelled', 'Cancelled'],
+  ] as const)('labels an approval that is %s as “%s”', (state, label) => {
+    expect(toDone({ startedAt: NOW, progress: { closed: { state, by: 'people' } } }, String).badge?.label).toBe(label);
   });
 
   it('credits a decision to the delegate who made it', () => {

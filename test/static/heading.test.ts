@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { ApprovalView, ApproverView, DecisionView, StepView } from '../../src/app/contract';
+import type { ClosedState, ClosedStateName } from '../../src/base/shared/text/closed-states';
 import { headingOf, needsOwnDueDate } from '../../static/app/src/approval/heading';
 import { formatTime } from '../../static/app/src/ui/dates';
 import { approval, nothing, step } from './views';
@@ -13,7 +14,13 @@ afterEach(() => void vi.useRealTimers());
 type Case = Partial<ApprovalView>;
 
 const READER = { viewer: 'Eva', nameOf: String };
-const APPROVED: Case = { state: 'approved', closedAt: at(1), approvedVersion: { version: 2, url: '' } };
+
+const closedAs = (state: ClosedStateName, more?: Partial<ClosedState>): Case => ({
+  state: state === 'rejected' || state === 'expired' || state === 'cancelled' ? state : 'approved',
+  closed: { state, by: 'people', ...more },
+});
+
+const APPROVED: Case = { ...closedAs('approved'), closedAt: at(1), approvedVersion: { version: 2, url: '' } };
 
 const turn = (task: ApprovalView['turns'][number]['task'], who: string[], more?: Partial<StepView>): Case => ({
   turns: [{ task, who, step: 0, since: at(1) }],
@@ -40,40 +47,53 @@ it.each<[string, string, Case]>([
   ['Waiting for you to close the vote', 'waiting', turn('close-vote', ['Eva'])],
   ['Waiting for your answer', 'waiting', turn('answer', ['Eva'])],
   ['Looking up the approvers', 'waiting', { steps: [step('Review', { state: 'resolving' })] }],
-  ['Ben rejected it', 'bad', { state: 'rejected', ...decided('rejected', 'reject') }],
-  ['You rejected it', 'bad', { state: 'rejected', ...decided('rejected', 'reject', 'Eva') }],
-  ['Rejected', 'bad', { state: 'rejected', ...decided('rejected', 'vote') }],
-  ['Expired undecided', 'warning', { state: 'expired' }],
-  ['Cancelled', 'quiet', { state: 'cancelled', outdated: true }],
-  ['Approved', 'good', { state: 'approved' }],
+  ['Ben rejected it', 'bad', { ...closedAs('rejected'), ...decided('rejected', 'reject') }],
+  ['You rejected it', 'bad', { ...closedAs('rejected'), ...decided('rejected', 'reject', 'Eva') }],
+  ['Rejected', 'bad', { ...closedAs('rejected'), ...decided('rejected', 'vote') }],
+  ['Expired undecided', 'warning', closedAs('expired')],
+  ['Cancelled', 'quiet', closedAs('cancelled')],
+  ['Approved', 'good', closedAs('approved')],
   ['Version 2 is approved', 'good', APPROVED],
   ['Approved (direct request)', 'quiet', { ...APPROVED, isBesideDefinition: true }],
   ['Approved, renewal open', 'good', { ...APPROVED, hasOpenRenewal: true }],
   ['Renewal: Waiting for Ben', 'waiting', { ...turn('decide', ['Ben']), isRenewal: true }],
-  [`Approved, final at ${formatTime(LATER)}`, 'waiting', { ...APPROVED, final: { at: LATER } }],
+  [
+    `Approved, final at ${formatTime(LATER)}`,
+    'waiting',
+    { ...APPROVED, ...closedAs('provisional', { finalAt: LATER }) },
+  ],
   [
     `Approved, final at ${formatTime(at(12, 13))}`,
     'waiting',
-    { state: 'approved', final: { at: at(12, 13) }, may: { ...nothing, withdraw: { step: 0 } } },
+    { ...closedAs('provisional', { finalAt: at(12, 13) }), may: { ...nothing, withdraw: { step: 0 } } },
   ],
-  ['Outdated: changed since version 2 was approved', 'warning', { ...APPROVED, outdated: true }],
-  ['Approved, changed since', 'warning', { ...APPROVED, hasChanged: true }],
-  ['Vote closed, changed since', 'warning', { ...APPROVED, hasChanged: true, isPassedByVote: true }],
-  ['Outdated: changed since it was approved', 'warning', { state: 'approved', outdated: true }],
+  ['Outdated: changed since version 2 was approved', 'warning', { ...APPROVED, ...closedAs('outdated') }],
+  ['Approved, changed since', 'warning', { ...APPROVED, ...closedAs('changed') }],
+  ['Vote closed, changed since', 'warning', { ...APPROVED, ...closedAs('changed', { by: 'vote' }) }],
+  ['Outdated: changed since it was approved', 'warning', closedAs('outdated')],
   [
     `Outdated: the change goes to the approvers at ${formatTime(LATER)}`,
     'waiting',
-    { ...APPROVED, outdated: true, renewsAt: LATER },
+    { ...APPROVED, ...closedAs('outdated'), renewsAt: LATER },
   ],
-  ['Outdated: the change goes to the approvers soon', 'waiting', { ...APPROVED, outdated: true, renewsAt: at(12, 11) }],
+  [
+    'Outdated: the change goes to the approvers soon',
+    'waiting',
+    { ...APPROVED, ...closedAs('outdated'), renewsAt: at(12, 11) },
+  ],
   ['Baton can’t check this page', 'warning', { ...APPROVED, unreadable: 'Add Baton under Restrictions.' }],
-  ['The approval is no longer valid', 'warning', { ...APPROVED, lapsed: true }],
-  ['Overruled by a rejection', 'bad', { ...APPROVED, setAside: 'overruled' }],
+  ['The approval is no longer valid', 'warning', { ...APPROVED, ...closedAs('lapsed') }],
+  [
+    'Overruled by a rejection',
+    'bad',
+    { wait: { holdUp: 'waiting', task: 'decide', waitingFor: [], isOverruled: true } },
+  ],
+  ['Overruled by a rejection', 'bad', { ...APPROVED, ...closedAs('overruled') }],
 ])('says “%s”', (label, tone, more) => {
   expect(headingOf(approval('a', more), READER)).toMatchObject({ label, tone });
 });
 
-it.each<Case>([{ ...APPROVED, outdated: true }, { ...APPROVED, lapsed: true }, { state: 'expired' }])(
+it.each<Case>([{ ...APPROVED, ...closedAs('outdated') }, { ...APPROVED, ...closedAs('lapsed') }, closedAs('expired')])(
   'does not warn of an earlier approval with %o',
   (more) => {
     expect(headingOf(approval('a', more), READER, { isEarlier: true }).tone).toBe('quiet');
@@ -81,7 +101,12 @@ it.each<Case>([{ ...APPROVED, outdated: true }, { ...APPROVED, lapsed: true }, {
 );
 
 it('names who approved an outdated version, and no definition for a direct request', () => {
-  const outdated = approval('a', { ...APPROVED, ...decided('approved', 'approve'), outdated: true, isDirect: true });
+  const outdated = approval('a', {
+    ...APPROVED,
+    ...decided('approved', 'approve'),
+    ...closedAs('outdated'),
+    isDirect: true,
+  });
 
   expect(headingOf(outdated, READER).facts.filter(Boolean)).toEqual(['Ben approved it on Oct 1']);
 });
@@ -98,7 +123,7 @@ it.each([
 });
 
 it.each(['cancelled', 'expired'] as const)('names the requester of an approval that is %s', (state) => {
-  expect(headingOf(approval('a', { state, isDirect: true }), READER).facts).toContain('Requested by ada');
+  expect(headingOf(approval('a', { ...closedAs(state), isDirect: true }), READER).facts).toContain('Requested by ada');
 });
 
 it('names the option that won a vote', () => {

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { DAY_MS } from '../../src/base/shared/durations';
 import { recordConsole } from '../support/app-log';
-import { accepted, PEOPLE, TEAM } from '../support/story';
+import { accepted, isOutdated, PEOPLE, TEAM } from '../support/story';
 import { approvalsIn, watchInbox, watchPanel } from '../support/watching';
 import { type BusyTitle, HANDBOOK, MARA, richBodyOf } from './busy-subjects';
 import { readJsonLines, urlOf } from './fixtures';
@@ -21,7 +21,7 @@ afterEach(() => site.close());
 async function statesOf(...titles: readonly BusyTitle[]): Promise<string[]> {
   await site.sandbox.drain();
   const views = await Promise.all(titles.map((title) => site.look(site.placeOf(title))));
-  return views.flatMap(({ approvals }) => approvals.map(({ state, outdated }) => (outdated ? 'outdated' : state)));
+  return views.flatMap(({ approvals }) => approvals.map((each) => (isOutdated(each) ? 'outdated' : each.state)));
 }
 
 it('sends a waiting list on time', async () => {

@@ -13,12 +13,13 @@ import type { Approval, PendingApproval, Step } from '../core/model';
 import { subjectFromOutside } from '../core/steps/outsiders';
 import { actingRequester } from '../core/steps/stand-in';
 import { waitStateOf } from '../core/turns/wait-state';
-import { voidReasonOf } from '../core/verdict/verdict';
+import { decidingStateOf } from '../core/verdict/closed-state';
+import { AS_RECORDED } from '../core/verdict/verdict';
 import { CHANGED_SINCE, decidedText } from '../core/words';
 import { abstentionNotes } from '../notify/words/abstention';
 import { answerNotes } from '../notify/words/answer-notes';
 import { deadlineZoneOf, shownDeadline } from '../notify/words/due';
-import { outcomeLabelOf, VOID_TEXT } from '../notify/words/status';
+import { outcomeLabelOf, voidTextOf } from '../notify/words/status';
 import { decisionFields } from './decision-form';
 import { hiddenFields, renderTypedText, sharedForm, type UnsavedForm } from './form';
 import { type ExternalPageContext, letterhead, toPage } from './layout';
@@ -138,9 +139,9 @@ ${knowsDecidedContent ? versionFooter({ digest: decision.basis, version: decisio
 
 function whatFollows(approval: Approval, used: UsedLinkState): string {
   if (approval.status === 'pending') return whatIsAwaited(approval, used);
-  const voidReason = voidReasonOf(approval);
-  if (voidReason !== undefined) return VOID_TEXT[voidReason];
-  return approval.status === 'approved' && !approval.settled
+  const voidText = voidTextOf(approval);
+  if (voidText !== undefined) return voidText;
+  return decidingStateOf(approval, AS_RECORDED).state === 'provisional'
     ? `${outcomeLabelOf(approval)}, final as of ${mailTime(approval.finalAt, deadlineZoneOf(approval, used.step))}.`
     : AFTER[approval.status];
 }

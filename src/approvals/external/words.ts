@@ -1,10 +1,11 @@
-import { isPassedByVote } from '../core/approval';
+import { closedHeadingOf } from '../../base/shared/text/closed-states';
 import type { ApprovalRefusal } from '../core/command';
 import { MAX_QUESTION_CHARS } from '../core/commands/questions';
-import type { Approval, ApprovalOutcome, DecisionKind } from '../core/model';
+import type { Approval, ApprovalOutcome, ClosedApproval, DecisionKind } from '../core/model';
 import type { AwaitedTask } from '../core/turns/wait-state';
-import { voidReasonOf } from '../core/verdict/verdict';
-import { BY_RULE, VOID_TEXT } from '../notify/words/status';
+import { decidingStateOf } from '../core/verdict/closed-state';
+import { AS_RECORDED } from '../core/verdict/verdict';
+import { BY_RULE, voidTextOf } from '../notify/words/status';
 import type { LinkState } from './link-state';
 
 /** A page without a form: what happened, and what to do next. */
@@ -93,13 +94,16 @@ export const OUTCOME: Record<ApprovalOutcome, ExternalNotice> = {
 
 /** Replaces "It was approved" after a vote or a rule, and while the approval doesn't count. */
 export function qualifiedOutcomeOf(approval: Approval): ExternalNotice | undefined {
-  const reason = voidReasonOf(approval);
-  if (reason === undefined && !isPassedByVote(approval) && !approval.byRule) return undefined;
-  const passed = approval.byRule ? `${BY_RULE}.` : 'The vote is closed.';
-  return {
-    ...OUTCOME.approved,
-    sentences: [`${reason ? VOID_TEXT[reason] : passed} No action needed.`],
-  };
+  const sentence = approval.status === 'approved' ? (voidTextOf(approval) ?? passedText(approval)) : undefined;
+  return sentence === undefined ? undefined : { ...OUTCOME.approved, sentences: [`${sentence} No action needed.`] };
+}
+
+/** A reader from outside doesn't learn that a newer approval has replaced this one. */
+function passedText(approval: ClosedApproval): string | undefined {
+  const closed = decidingStateOf(approval, AS_RECORDED);
+  if (closed.state === 'provisional') return `${closedHeadingOf(closed)}.`;
+  if (closed.by === 'vote') return 'The vote is closed.';
+  return closed.by === 'rule' ? `${BY_RULE}.` : undefined;
 }
 
 function closedNotice(status: number, verdict: string): ExternalNotice {

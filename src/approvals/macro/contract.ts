@@ -1,3 +1,5 @@
+import type { Tone } from '../../base/shared/text/closed-states';
+
 /** Text whose people, days, and times are filled in for the reader. */
 export type SignOffText = readonly (
   | string
@@ -23,7 +25,7 @@ export type SignOffRow = {
 /** One approval, as it applies to the text on the reader's screen. */
 export type SignOff = {
   id: string;
-  tone: 'good' | 'bad' | 'warning' | 'waiting' | 'quiet';
+  tone: Tone;
   headline: string;
   validUntil?: number;
   notes: readonly SignOffText[];

@@ -1,5 +1,6 @@
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { listParts } from '../../base/shared/format';
+import { CLOSED_STATES, type ClosedState, closedHeadingOf, PASSED_LABELS } from '../../base/shared/text/closed-states';
 import { peopleText } from '../../base/shared/text/with-people';
 import { clockTime } from '../../base/time/instant';
 import { withoutNames } from '../../site/subjects/core/person-token';
@@ -9,10 +10,11 @@ import { changesUrl, closingVersionOf, versionUrl, versionWith } from '../core/c
 import type { Approval, ClosedApproval, PendingApproval } from '../core/model';
 import { seatOf } from '../core/steps/seat';
 import { type WaitState, waitStateOf } from '../core/turns/wait-state';
+import { decidingStateOf } from '../core/verdict/closed-state';
 import { answerNotes } from '../notify/words/answer-notes';
 import { missingText } from '../notify/words/conditions';
 import { byRuleText } from '../notify/words/rule';
-import { BY_RULE, changedSinceLabelOf, passedLabelOf, renewingLabelOf } from '../notify/words/status';
+import { BY_RULE, renewingLabelOf } from '../notify/words/status';
 import { HOLD_UP_LABELS, namedCauseOf } from '../notify/words/wait-state';
 import { withoutTimes } from '../views/card-view';
 import type { AllowedActionsView } from '../views/contract';
@@ -181,74 +183,83 @@ function sinceRequest(
 
 function closedVerdict(compared: PageComparison<ClosedApproval>, context: SignOffContext): Verdict {
   const { approval, version } = compared;
-  const common = {
+  const closed = decidingStateOf(approval, context.at);
+  const badge = { tone: CLOSED_STATES[closed.state].tone, headline: closedHeadingOf(closed) };
+  const unapproved = {
+    ...badge,
     notes: [[notApproved(version, context)]],
     links: linksTo(approval, context.lastApproved, version),
     action: 'request',
   } as const;
-  switch (approval.status) {
+  switch (closed.state) {
     case 'approved':
-      return shortfallOf(compared, context) ?? approvedVerdict(compared, context);
+    case 'changed':
+    case 'provisional':
+      return shortfallOf(compared, closed, context) ?? approvedVerdict(compared, closed, context);
+    case 'outdated':
+      return { ...requestAgain(compared), ...badge, notes: [outdatedNote(compared, context)] };
+    case 'lapsed':
+      return { ...requestAgain(compared), ...badge, notes: [lapseNote(approval, context)] };
     case 'rejected':
-      return { ...common, tone: 'bad', headline: `${closingName(approval, 'sentence-start')} was rejected` };
+      return { ...unapproved, headline: `${closingName(approval, 'sentence-start')} was rejected` };
     case 'expired':
-      return { ...common, tone: 'warning', headline: 'Approval expired' };
+      return unapproved;
     case 'cancelled':
-      return { ...common, tone: 'quiet', headline: 'Approval cancelled', layout: 'none' };
+      return { ...unapproved, layout: 'none' };
   }
 }
 
-/** Why an approved approval doesn't vouch for the text on screen. Undefined if it does. */
-function shortfallOf(compared: PageComparison<ClosedApproval>, context: SignOffContext): Verdict | undefined {
-  const { approval, version } = compared;
-  const { validUntil, validity } = approval;
-  const approvedVersion = closingVersionOf(approval);
-  const whoApproved = approvedBy(approval, context);
-  const problem = {
-    tone: 'warning',
-    layout: 'none',
-    links: linksTo(approval, approvedVersion, version),
-    action: 'request',
-  } as const;
+/** For an approved approval that doesn't vouch for the text on screen. */
+const requestAgain = ({ approval, version }: PageComparison): Omit<Verdict, 'headline'> => ({
+  tone: 'warning',
+  layout: 'none',
+  links: linksTo(approval, closingVersionOf(approval), version),
+  action: 'request',
+});
 
-  // Check the time here, because the sweep may not have recorded the lapse yet.
-  if (validUntil !== undefined && (validity === 'lapsed' || context.at >= validUntil)) {
-    const notes = [[...whoApproved, ' The approval was valid until ', { day: validUntil }, '.']];
-    return { ...problem, headline: 'Approval no longer valid', notes };
-  }
-  if (!isSameText(compared)) return { ...problem, ...editedWordsOf(compared, context) };
-  if (approval.outdatedAt !== undefined) {
-    return {
-      ...problem,
-      headline: 'Approval outdated',
-      notes: [[...whoApproved, ` But ${outdatedCause(approval, context)}.`]],
-    };
-  }
-  if (hasEarlierDecisions(approval)) {
-    return {
-      ...problem,
-      ...stillCounting(approval, ['The page changed during the approval, so not everyone decided on this text.']),
-      headline: 'Changed during the approval',
-      layout: 'table',
-      links: linksTo(approval, versionWith(approval, approval.basis), version),
-    };
-  }
-  return undefined;
-}
-
-/** For a page that no longer has the approved text. The definition may tolerate the edit. */
-function editedWordsOf(
-  { approval, version }: PageComparison<ClosedApproval>,
+/** The text on screen decides whether the page has changed, because the record can be behind it, or ahead. */
+function shortfallOf(
+  compared: PageComparison<ClosedApproval>,
+  closed: ClosedState,
   context: SignOffContext,
-): Pick<SignOff, 'headline' | 'notes' | 'validUntil'> {
-  const fileChange = version === closingVersionOf(approval) ? 'A file on this page has changed.' : undefined;
-  const noteAfter = (difference: string) => [`${fileChange ?? difference} `, ...approvedBy(approval, context)];
-  if (approval.outdatedAt !== undefined)
-    return { headline: 'Approval outdated', notes: [noteAfter(notApproved(version, context))] };
+): Verdict | undefined {
+  const { approval, version } = compared;
+  if (!isSameText(compared)) {
+    const state = closed.state === 'provisional' ? 'provisional' : 'changed';
+    return {
+      ...requestAgain(compared),
+      ...stillCounting(approval, editNote(compared, `You’re reading version ${version}.`, context)),
+      headline: closedHeadingOf({ ...closed, state }),
+    };
+  }
+  if (!hasEarlierDecisions(approval)) return undefined;
   return {
-    headline: approval.settled ? changedSinceLabelOf(approval) : notFinalLabelOf(approval),
-    ...stillCounting(approval, noteAfter(`You’re reading version ${version}.`)),
+    ...requestAgain(compared),
+    ...stillCounting(approval, ['The page changed during the approval, so not everyone decided on this text.']),
+    headline: 'Changed during the approval',
+    layout: 'table',
+    links: linksTo(approval, versionWith(approval, approval.basis), version),
   };
+}
+
+const lapseNote = (approval: ClosedApproval, context: SignOffContext): SignOffText => [
+  ...approvedBy(approval, context),
+  ...(approval.validUntil === undefined ? [] : [' The approval was valid until ', { day: approval.validUntil }, '.']),
+];
+
+const outdatedNote = (compared: PageComparison<ClosedApproval>, context: SignOffContext): SignOffText =>
+  isSameText(compared)
+    ? [...approvedBy(compared.approval, context), ` But ${outdatedCause(compared.approval, context)}.`]
+    : editNote(compared, notApproved(compared.version, context), context);
+
+/** For a page that no longer has the approved text. If its version is the same, only a file can differ. */
+function editNote(
+  { approval, version }: PageComparison<ClosedApproval>,
+  difference: string,
+  context: SignOffContext,
+): SignOffText {
+  const change = version === closingVersionOf(approval) ? 'A file on this page has changed.' : difference;
+  return [`${change} `, ...approvedBy(approval, context)];
 }
 
 /** Adds to a note about a change that the approval counts all the same. One that isn't final doesn't count yet. */
@@ -257,18 +268,22 @@ const stillCounting = (approval: ClosedApproval, note: SignOffText): Pick<SignOf
     ? { notes: [[...note, ' The approval still counts.']], validUntil: approval.validUntil }
     : { notes: [note] };
 
-const notFinalLabelOf = (approval: Approval): string => `${passedLabelOf(approval)}, not final yet`;
-
-function approvedVerdict({ approval, version }: PageComparison<ClosedApproval>, context: SignOffContext): Verdict {
-  const { validUntil, settled, finalAt } = approval;
+function approvedVerdict(
+  { approval, version }: PageComparison<ClosedApproval>,
+  closed: ClosedState,
+  context: SignOffContext,
+): Verdict {
+  const { validUntil } = approval;
+  const { state, by, finalAt } = closed;
   const approvedVersion = closingVersionOf(approval) ?? version;
   const notes = version === approvedVersion ? [] : [[`You’re reading version ${version}, which has the same text.`]];
-  if (settled) return { tone: 'good', headline: finalHeadline(approval, version, context), validUntil, notes };
+  if (state !== 'provisional')
+    return { tone: 'good', headline: finalHeadline(approval, version, context), validUntil, notes };
   // The sweep takes a few minutes to make it final.
-  if (context.at >= finalAt) return { tone: 'waiting', headline: notFinalLabelOf(approval), notes };
+  if (finalAt === undefined) return { tone: 'waiting', headline: closedHeadingOf(closed), notes };
   return {
     tone: 'waiting',
-    headline: `${passedLabelOf(approval)}, final at ${clockTime(finalAt, context.timeZone)}`,
+    headline: `${PASSED_LABELS[by]}, final at ${clockTime(finalAt, context.timeZone)}`,
     notes: [[`Until then, the last decision on version ${approvedVersion} can be undone.`], ...notes],
   };
 }

@@ -1,10 +1,12 @@
 import type { DefinitionId } from '../../base/shared/brand';
+import { CLOSED_STATES, closedHeadingOf } from '../../base/shared/text/closed-states';
 import type { IncludedPages } from '../../site/subjects/core/model';
 import { isDeleted } from '../core/approval';
 import { hasEarlierDecisions } from '../core/content/approved-text';
 import { changesUrl, closingContent, closingVersionOf } from '../core/content/page-versions';
 import { isDirect } from '../core/direct';
 import type { Approval, ClosedApproval } from '../core/model';
+import { decidingStateOf } from '../core/verdict/closed-state';
 import { newestFirst } from '../core/verdict/order';
 import { isRetracted } from '../core/verdict/series';
 import {
@@ -78,13 +80,10 @@ export const approvedAmong = (approvals: readonly Approval[]): readonly ClosedAp
     .flatMap((approval) => (approval.status === 'approved' && approval.settled ? [approval] : []));
 
 /** A deleted approval still decides its series, but only its state is shown. */
-function withoutDetails({ id, status }: Approval): SignOff {
-  const shown = {
-    ...pageStatement(status === 'expired' ? 'Approval expired' : 'Approval cancelled'),
-    id,
-    action: 'request',
-  } as const;
-  return status === 'rejected' ? { ...shown, tone: 'bad', headline: 'Approval rejected' } : shown;
+function withoutDetails(approval: ClosedApproval): SignOff {
+  const closed = decidingStateOf(approval, AS_RECORDED);
+  const headline = closed.state === 'rejected' ? 'Approval rejected' : closedHeadingOf(closed);
+  return { ...pageStatement(headline), id: approval.id, tone: CLOSED_STATES[closed.state].tone, action: 'request' };
 }
 
 /**
@@ -108,9 +107,10 @@ export function toSignOffs(
   function signOffOf(compared: PageComparison): SignOff {
     const earlier = approvedAmong(approvals).find((other) => sharesHistory(other, compared.approval));
     const lastApproved = earlier && closingVersionOf(earlier);
-    const signOff = isDeleted(compared.approval)
-      ? withoutDetails(compared.approval)
-      : toSignOff(compared, { ...reader, lastApproved, hasOthers: shown.length > 1 });
+    const signOff =
+      compared.approval.status !== 'pending' && isDeleted(compared.approval)
+        ? withoutDetails(compared.approval)
+        : toSignOff(compared, { ...reader, lastApproved, hasOthers: shown.length > 1 });
     return isCancelledAfterObjection(compared.approval) ? { ...signOff, tone: 'warning' } : signOff;
   }
 

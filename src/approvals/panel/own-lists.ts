@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
+import type { Clock } from '../../base/ports';
 import { type Answer, answered } from '../../base/shared/answer';
-import { type AccountId, toApprovalId } from '../../base/shared/brand';
+import { type AccountId, type Instant, toApprovalId } from '../../base/shared/brand';
 import { inChunks, inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import { call } from '../../features/call';
 import type { NotificationStore } from '../../messaging/delivery/store';
@@ -9,13 +10,13 @@ import type { ViewerNames } from '../../site/subjects/access/viewer-names';
 import { subjectRef } from '../../site/subjects/core/model';
 import type { View } from '../../site/subjects/core/view';
 import type { Viewer } from '../../site/subjects/viewer';
-import { hasChangedSinceDecision, isPassedByVote, isShownToPeople } from '../core/approval';
-import { overdueSince } from '../core/deadlines/overdue';
+import { isShownToPeople } from '../core/approval';
 import type { Approval, Step } from '../core/model';
 import { isPortalRequest } from '../core/steps/stand-in';
 import { deciderOf } from '../core/steps/steps';
 import { closingModeratorOf, tieBreakerOf } from '../core/steps/vote';
 import { waitStateOf } from '../core/turns/wait-state';
+import { closedStateOf } from '../core/verdict/closed-state';
 import { isStuck } from '../core/verdict/listing';
 import { latestNoteOf } from '../notify/card';
 import { approvalView } from '../notify/hidden';
@@ -26,6 +27,7 @@ import { toWaitView } from '../views/wait-view';
 import { toRowSubject } from './viewer';
 
 type Deps = {
+  clock: Clock;
   queries: Pick<ApprovalQueries, 'listOpenRequests' | 'loadListed'>;
   notifications: Pick<NotificationStore, 'listDoneRecords'>;
   names: Pick<ViewerNames, 'fetchVisible'>;
@@ -39,7 +41,7 @@ const MAX_QUERIES = 8;
 const pageInput = z.object({ cursor: z.optional(z.string().check(z.maxLength(8_000))) });
 
 /** The calls for listing approvals that involve the viewer but need no action from them. */
-export function createOwnListCalls({ queries, notifications, names, accessToUnread }: Deps) {
+export function createOwnListCalls({ clock, queries, notifications, names, accessToUnread }: Deps) {
   /** Checks access again, because the viewer may no longer be able to open the subject. */
   async function buildRows(approvals: readonly Approval[], viewer: Viewer): Promise<readonly ListedApproval[]> {
     const visible = await names.fetchVisible(approvals.map(({ subject }) => subject));
@@ -47,7 +49,7 @@ export function createOwnListCalls({ queries, notifications, names, accessToUnre
       const access = visible.has(subjectRef(approval.subject)) ? 'yes' : await accessToUnread(viewer, approval.subject);
       // Without access, a row only loses its details. A requester who may have only the portal gets no row at all.
       const isWithheld = access !== 'yes' && isPortalRequest(approval) && approval.requester === viewer.accountId;
-      return isWithheld ? [] : [toListed(approvalView(approval, access), viewer)];
+      return isWithheld ? [] : [toListed(approvalView(approval, access), viewer, clock.now())];
     });
     return listed.flat();
   }
@@ -104,7 +106,7 @@ function decisionIn(step: Step, viewer: AccountId): ListedApproval['decision'] {
   return decision && { kind: decision.kind, at: decision.at, inPlaceOf: id === viewer ? undefined : id };
 }
 
-function toListed(approval: View<Approval>, viewer: Viewer): ListedApproval {
+function toListed(approval: View<Approval>, viewer: Viewer, at: Instant): ListedApproval {
   return {
     approvalId: approval.id,
     definitionName: approval.definition.name,
@@ -114,25 +116,15 @@ function toListed(approval: View<Approval>, viewer: Viewer): ListedApproval {
     addresses: approval.access === 'yes' ? colleaguesAddresses(approval) : undefined,
     startedAt: approval.startedAt,
     decision: lastDecisionBy(approval, viewer.accountId),
-    progress: approval.access === 'yes' ? progressOf(approval) : undefined,
+    progress: approval.access === 'yes' ? progressOf(approval, at) : undefined,
   };
 }
 
-export function progressOf(approval: Approval): ListedApproval['progress'] {
-  const common = {
-    state: approval.status,
-    isPassedByVote: isPassedByVote(approval) || undefined,
-    isByRule: approval.byRule,
-    outdated: approval.outdatedAt !== undefined,
-    hasChanged: hasChangedSinceDecision(approval) || undefined,
-    overdueSince: overdueSince(approval),
-  };
+export function progressOf(approval: Approval, at: Instant): ListedApproval['progress'] {
   if (approval.status !== 'pending')
-    return { ...common, lapsed: approval.validity === 'lapsed', waitingFor: [], since: approval.closedAt };
+    return { closed: closedStateOf(approval, at), waitingFor: [], since: approval.closedAt };
   return {
-    ...common,
     ...toWaitView(approval, waitStateOf(approval)),
-    lapsed: false,
     isStuck: isStuck(approval) || undefined,
     since: approval.steps.find((step) => step.status === 'open')?.openedAt ?? approval.startedAt,
   };

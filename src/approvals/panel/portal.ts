@@ -5,7 +5,6 @@ import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import { isClosedAfter } from '../../site/subjects/core/closure';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import { toWorkItemState } from '../../site/subjects/reading/work-item';
-import { isPassedByVote } from '../core/approval';
 import type { ApprovalRefusal } from '../core/command';
 import { appliesTo } from '../core/content/trigger';
 import { customerAsksOf, type OpenAsk, openAsksOf } from '../core/customer-asks';
@@ -13,6 +12,7 @@ import type { Definition } from '../core/definition';
 import { type Approval, MAX_COMMENT_CHARS } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
 import { waitStateOf } from '../core/turns/wait-state';
+import { decidedByOf } from '../core/verdict/closed-state';
 import { type DecidingApproval, decidingApprovalsPerSeries, openAmong, seriesOf } from '../core/verdict/verdict';
 import type { ApprovalServices } from '../services';
 import { entryRef, parseEntry, type SubjectEntry } from '../store/subject-index';
@@ -186,20 +186,19 @@ async function buildEntry(
   { approval, state }: DecidingApproval,
   approvals: readonly Approval[],
 ): Promise<PortalEntry> {
-  const { name } = approval.definition;
   // The ask comes from the series' open approval, which may be a renewal of the one that still holds.
   const [open] = openAmong(seriesOf(approvals, approval));
   const [ask] = open === undefined ? [] : customerAsksOf(open);
-  if (open === undefined || ask === undefined)
-    return {
-      name,
-      state,
-      isPassedByVote: isPassedByVote(approval) || undefined,
-      isByRule: approval.byRule,
-      isStuck: awaitsServiceTeam({ approval, state }) || undefined,
-    };
+  if (open === undefined || ask === undefined) return toPortalEntry({ approval, state });
   const text = (await remarks.loadComments(open.id)).get(ask.sequence) ?? '';
-  return { name, state, asks: { id: askIdOf(open, ask), type: ask.type, text } };
+  return { name: approval.definition.name, state, asks: { id: askIdOf(open, ask), type: ask.type, text } };
+}
+
+/** For an approval with nothing to reply to. A customer gets its verdict, and doesn't learn of a tolerated edit. */
+export function toPortalEntry({ approval, state }: DecidingApproval): PortalEntry {
+  const by = decidedByOf(approval);
+  const isStuck = awaitsServiceTeam({ approval, state }) || undefined;
+  return { name: approval.definition.name, state, by: by === 'people' ? undefined : by, isStuck };
 }
 
 /** Whether only the service team can move the approval on. Assumes that none of its open asks is for the customer. */

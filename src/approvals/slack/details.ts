@@ -1,5 +1,6 @@
 import type { KnownBlock, ModalView, MrkdwnElement } from '@slack/types';
 import type { Instant, PersonId } from '../../base/shared/brand';
+import { closedHeadingOf } from '../../base/shared/text/closed-states';
 import {
   context,
   header,
@@ -18,10 +19,10 @@ import { formatPhrase } from '../../messaging/templates/phrase';
 import type { People } from '../../site/people/core/model';
 import { changeText } from '../../site/subjects/core/change-text';
 import { peopleIn, splitAtPeople } from '../../site/subjects/core/person-token';
-import { hasChangedSinceDecision } from '../core/approval';
 import { currentFields } from '../core/fields/fields';
 import type { Approval } from '../core/model';
 import { waitStateOf } from '../core/turns/wait-state';
+import { closedStateOf } from '../core/verdict/closed-state';
 import { voidReasonOf } from '../core/verdict/verdict';
 import type { ApprovalCard } from '../notify/card';
 import { excerptOf } from '../notify/messages/excerpt';
@@ -32,7 +33,7 @@ import { colleaguesAddresses } from '../notify/words/addresses';
 import { noteLabel } from '../notify/words/changed';
 import { byRuleText } from '../notify/words/rule';
 import { withVersion } from '../notify/words/sections';
-import { changedSinceLabelOf, outcomeLabelOf, VOID_LABEL } from '../notify/words/status';
+import { outcomeLabelOf } from '../notify/words/status';
 import { HOLD_UP_LABELS } from '../notify/words/wait-state';
 import { type TimelineData, timelineOf } from './timeline';
 
@@ -41,15 +42,9 @@ const MAX_BLOCKS = 99;
 /** The maximum number of people to look up. No realistic approval has this many. */
 const MAX_PEOPLE_NAMED = 250;
 
-function stateOf(approval: Approval, at: Instant): string {
-  if (approval.status === 'pending') {
-    const { holdUp } = waitStateOf(approval);
-    if (holdUp !== 'waiting') return HOLD_UP_LABELS[holdUp];
-  }
-  const voidReason = voidReasonOf(approval, at);
-  if (voidReason !== undefined) return VOID_LABEL[voidReason];
-  if (approval.status === 'approved' && hasChangedSinceDecision(approval)) return changedSinceLabelOf(approval);
-  return approval.status === 'pending' ? 'Waiting for approval' : outcomeLabelOf(approval);
+export function stateTextOf(approval: Approval, at: Instant): string {
+  if (approval.status === 'pending') return HOLD_UP_LABELS[waitStateOf(approval).holdUp];
+  return approval.status === 'approved' ? closedHeadingOf(closedStateOf(approval, at)) : outcomeLabelOf(approval);
 }
 
 /** The people that the timeline names, in order of appearance. */
@@ -87,7 +82,7 @@ export function renderDetails(
   const addresses = colleaguesAddresses(approval, timeline.comments);
   const written = (words: string): KnownBlock => linkedBlock(words, addresses);
   const head = [
-    header(`${stateOf(approval, timeline.at)}: ${definition.name}`),
+    header(`${stateTextOf(approval, timeline.at)}: ${definition.name}`),
     section(nameOfSubject(subject) || definition.name),
     ...context([
       mrkdwn(`Requested by ${personIn(timeline.people, requester)} ${slackDate(startedAt)}`),

@@ -5,7 +5,7 @@ import { type ReasonTexts, toNoticeView } from '../../features/history/view';
 import type { Notification } from '../../messaging/core/model';
 import type { AbsenceEnd } from '../../site/people/core/absence';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
-import { hasChangedSinceDecision, isPassedByVote, isTrial } from '../core/approval';
+import { isTrial } from '../core/approval';
 import { isQuestionDropped, type Question } from '../core/commands/questions';
 import { approvedVersionOf, changesUrl, versionWith } from '../core/content/page-versions';
 import { overdueSince } from '../core/deadlines/overdue';
@@ -23,6 +23,7 @@ import { countVotes } from '../core/steps/vote';
 import { isRunning } from '../core/steps/waiting';
 import { lacksRequester } from '../core/turns/requester-turns';
 import { stuckCauseIn, waitStateOf } from '../core/turns/wait-state';
+import { closedStateOf } from '../core/verdict/closed-state';
 import { keepsEarlier, needsNewApproval } from '../core/verdict/follow-up';
 import { foreseenInstead, type NotAsked, notAskedIn } from '../core/whom-to-ask/not-asked';
 import { excludedText, pauseText, requesterGoneText, UNREADABLE } from '../core/words';
@@ -94,11 +95,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     addresses: colleaguesAddresses(approval, { get: context.commentOf }),
     dueOn: approval.due && dateFormatterFor(approval.due.timeZone)(approval.due.at),
     state: approval.status,
-    isPassedByVote: isPassedByVote(approval) || undefined,
     byRule: approval.byRule && splitAtPeople(byRuleText(approval)),
-    outdated: approval.outdatedAt !== undefined,
-    hasChanged: hasChangedSinceDecision(approval) || undefined,
-    setAside: approval.listing?.setAside,
     ...toTurnsView(approval, viewer, context.role),
     ...restartView(approval, viewer),
     overdueSince: overdueSince(approval),
@@ -209,18 +206,12 @@ const toReplyViews = ({ replies, steps }: Approval, { commentOf }: ApprovalConte
     return text === undefined || steps[step]?.status !== 'open' ? [] : [{ step, by, text }];
   });
 
-type ClosedView = Pick<ApprovalView, 'closedAt' | 'final' | 'validUntil' | 'lapsed' | 'archived'>;
+type ClosedView = Pick<ApprovalView, 'closed' | 'closedAt' | 'validUntil' | 'archived'>;
 
 function closedView(approval: Approval, at: Instant): ClosedView {
-  if (approval.status === 'pending') return { lapsed: false, archived: false };
-  const { closedAt, finalAt, settled, validUntil, validity, shelved } = approval;
-  return {
-    closedAt,
-    final: settled || at >= finalAt ? undefined : { at: finalAt },
-    validUntil,
-    lapsed: validity === 'lapsed',
-    archived: shelved?.as === 'archived',
-  };
+  if (approval.status === 'pending') return { archived: false };
+  const { closedAt, validUntil, shelved } = approval;
+  return { closed: closedStateOf(approval, at), closedAt, validUntil, archived: shelved?.as === 'archived' };
 }
 
 /** Extra data for the view that isn't stored in the approval's record. */

@@ -1,4 +1,5 @@
 import type { ShownFiles } from '../../base/shared/attachments/shown-files';
+import type { ClosedState, DecidedBy } from '../../base/shared/text/closed-states';
 import type { TextWithPeople } from '../../base/shared/text/with-people';
 import type { NoticeView } from '../../features/history/contract';
 import type { DelegationView } from '../../site/people/core/delegation-view';
@@ -242,8 +243,6 @@ export type ApprovalView = {
   noteLabel?: string;
   /** The web addresses that colleagues wrote in notes and comments. Only these are shown as links. */
   addresses?: readonly string[];
-  /** Set if votes alone passed it, so that it reads "Vote closed" instead of "Approved". */
-  isPassedByVote?: boolean;
   /** Such as "Approved by rule: Amount is below 500". No one decided, so there are no `steps` then. */
   byRule?: TextWithPeople;
   /** The files for a viewer who has to decide, or those that an approved approval doesn't cover. */
@@ -254,15 +253,20 @@ export type ApprovalView = {
   includedNote?: string;
   /** The due date that the requester chose, as `YYYY-MM-DD`. */
   dueOn?: string;
+  /** How it ended, whatever has happened since. */
   state: 'pending' | ApprovalOutcome;
-  outdated: boolean;
-  /** The content has changed since a decision, which a definition can tolerate. */
-  hasChanged?: true;
-  /** Set if the approval doesn't count, because another approval was rejected or a newer one determines the verdict. */
-  setAside?: 'overruled' | 'replaced';
+  /** Where it stands now, unless it is pending. */
+  closed?: ClosedState;
   turns: readonly TurnView[];
-  /** Set while the approval is pending. `task` is what the people in `waitingFor` have to do. */
-  wait?: Pick<WaitView, 'holdUp' | 'cause' | 'waitingFor'> & { task: AwaitedTask };
+  /** Set while the approval is pending. */
+  wait?: Pick<WaitView, 'holdUp' | 'cause' | 'waitingFor'> & {
+    /** What the people in `waitingFor` have to do. */
+    task: AwaitedTask;
+    /** Set if it is outdated, also if something else holds it up first. */
+    isOutdated?: true;
+    /** Set if another approval was rejected. Once that is final, Baton cancels this one. */
+    isOverruled?: true;
+  };
   /** When Baton asks the approvers about an edit. */
   renewsAt?: number;
   /** Set on a renewal or restart that leaves the verdict to the approval before it. */
@@ -314,10 +318,7 @@ export type ApprovalView = {
   automatic: boolean;
   startedAt: number;
   closedAt?: number;
-  /** The deadline for undoing the last decision. */
-  final?: { at: number };
   validUntil?: number;
-  lapsed: boolean;
   archived: boolean;
   steps: readonly StepView[];
   questions?: readonly QuestionView[];
@@ -438,15 +439,13 @@ export type ListedApproval = Pick<
   /** The viewer's latest decision, which can be to close a vote as its moderator. */
   decision?: { kind: DecisionKind | 'close-vote' | 'break-tie'; at: number; inPlaceOf?: string };
   /** Omitted if the viewer can't open the subject. */
-  progress?: Pick<ApprovalView, 'state' | 'outdated' | 'hasChanged' | 'lapsed' | 'overdueSince'> &
-    Partial<WaitView> & {
-      isPassedByVote?: boolean;
-      isByRule?: boolean;
-      isStuck?: true;
-      waitingFor: readonly string[];
-      /** When the current step opened, or when the approval closed. */
-      since: number;
-    };
+  progress?: Partial<WaitView> & {
+    closed?: ClosedState;
+    waitingFor: readonly string[];
+    /** When the current step opened, or when the approval closed. */
+    since: number;
+    isStuck?: true;
+  };
 };
 
 export type TiedOption = { option: number; name: string };
@@ -539,8 +538,8 @@ export type PortalEntry = {
   isStuck?: boolean;
   /** Set if the approval has no result that counts, and the request was resolved without one. */
   isRequestClosed?: true;
-  isPassedByVote?: boolean;
-  isByRule?: boolean;
+  /** Omitted if that is `people`. */
+  by?: DecidedBy;
   /** What the reporter can reply to. */
   asks?: { id: string; type: 'question' | 'changes'; text: string };
 };

@@ -65,7 +65,14 @@ const renewalViewOf = ({ listing }: Approval): Pick<TurnsView, 'isRenewal' | 'ha
 function waitOf(approval: Approval): ApprovalView['wait'] {
   if (approval.status !== 'pending') return undefined;
   const wait = waitStateOf(approval);
-  return { holdUp: wait.holdUp, cause: namedCauseOf(approval, wait), waitingFor: wait.people, task: wait.task };
+  return {
+    holdUp: wait.holdUp,
+    cause: namedCauseOf(approval, wait),
+    waitingFor: wait.people,
+    task: wait.task,
+    isOutdated: approval.outdatedAt !== undefined || undefined,
+    isOverruled: approval.listing?.setAside === 'overruled' || undefined,
+  };
 }
 
 /** Merges the turns of all people who have the same task in the same step. */

@@ -1,5 +1,6 @@
 import type { PendingApproval } from '../core/model';
-import type { WaitState } from '../core/turns/wait-state';
+import { type WaitState, waitStateOf } from '../core/turns/wait-state';
+import { type OpenStage, openStageOf } from '../core/verdict/listing';
 import { dueDateOf } from '../notify/words/due';
 import { namedCauseOf, unnamedCauseOf } from '../notify/words/wait-state';
 import type { WaitView } from './contract';
@@ -23,4 +24,10 @@ export function toStuckView(
 ): { deactivated: readonly string[]; text: string } | undefined {
   const text = unnamedCauseOf(approval, wait);
   return text === undefined ? undefined : { deactivated: wait.cause?.deactivated ?? [], text };
+}
+
+/** The stage that the index files an open approval under, refined by what the index doesn't tell apart. */
+export function openRowStateOf(approval: PendingApproval): OpenStage | 'returned' {
+  const stage = openStageOf(approval);
+  return stage === 'waiting' && waitStateOf(approval).holdUp === 'returned' ? 'returned' : stage;
 }

@@ -83,7 +83,7 @@ export function createGate({ now, readWorkItem, loadApprovals, refreshApprovals,
     );
   }
 
-  async function explain(state: ClosedState, deciding: Approval | undefined, id: DefinitionId): Promise<GateAnswer> {
+  async function explain(state: RefusedState, deciding: Approval | undefined, id: DefinitionId): Promise<GateAnswer> {
     const approval = deciding && !isDeleted(deciding) ? deciding : undefined;
     const name = approval?.definition.name ?? (await loadDefinition(id))?.name;
     if (name === undefined)
@@ -96,7 +96,7 @@ export function createGate({ now, readWorkItem, loadApprovals, refreshApprovals,
   }
 }
 
-type ClosedState = Exclude<VerdictState, 'approved'>;
+type RefusedState = Exclude<VerdictState, 'approved'>;
 
 /** In these states, people are deciding or have said no, which matters more than whether a new request could start. */
 const WITH_PEOPLE: readonly VerdictState[] = ['pending', 'provisional', 'rejected'];
@@ -105,7 +105,7 @@ const HINT = 'Open the Approvals panel of this work item to continue.';
 
 const refuse = (errorMessage: string): GateAnswer => ({ result: false, errorMessage });
 
-const REASONS: Record<Exclude<ClosedState, 'outdated'>, string> = {
+const REASONS: Record<Exclude<RefusedState, 'outdated'>, string> = {
   'not-started': 'was not started',
   pending: 'is still pending',
   provisional: 'can still be undone for a few minutes',

@@ -82,7 +82,10 @@ const SURFACES = {
     return { heading: label, cause: [view.unreadable, ...warnings].join(), people: awaitedIn([label, ...facts]) };
   },
   'My work'(approval) {
-    const { badge, facts } = toRequested({ requester: RITA, startedAt: at, progress: progressOf(approval) }, String);
+    const { badge, facts } = toRequested(
+      { requester: RITA, startedAt: at, progress: progressOf(approval, at) },
+      String,
+    );
     return { badge: badge?.label, cause: facts.join(), people: awaitedIn(facts) };
   },
   'App Home'(approval) {

@@ -75,16 +75,17 @@ describe('the state of an approval', () => {
     const withUndo = terms({ undoMinutes: 60 });
     const { next } = played(definition({ steps: [userStep([BEN])], terms: withUndo }), decision(BEN));
 
-    expect(viewOf(next).final).toEqual({ at: START + HOUR_MS });
-    expect(viewOf(next, { at: START + HOUR_MS }).final).toBeUndefined();
-    expect(viewOf(closedApproval()).final).toBeUndefined();
+    expect(viewOf(next).closed).toEqual({ state: 'provisional', by: 'people', finalAt: START + HOUR_MS });
+    // Like the verdict, it waits until Baton has made the outcome final.
+    expect(viewOf(next, { at: START + HOUR_MS }).closed).toEqual({ state: 'provisional', by: 'people' });
+    expect(viewOf(closedApproval()).closed).toEqual({ state: 'approved', by: 'people' });
   });
 
   it('includes the validity period and whether the approval is archived', () => {
     const over = closedApproval({ validUntil: START + 1, validity: 'lapsed', shelved: { as: 'archived', at: START } });
 
-    expect(viewOf(over)).toMatchObject({ validUntil: START + 1, lapsed: true, archived: true });
-    expect(viewOf(approvalOf())).toMatchObject({ lapsed: false, archived: false });
+    expect(viewOf(over)).toMatchObject({ validUntil: START + 1, closed: { state: 'lapsed' }, archived: true });
+    expect([viewOf(approvalOf()).closed, viewOf(approvalOf()).archived]).toEqual([undefined, false]);
   });
 
   it('includes content changes and the page version', () => {
@@ -94,7 +95,7 @@ describe('the state of an approval', () => {
 
     const view = viewOf({ ...approvalOf(), subject: page(), basis, changed, outdatedAt: START });
 
-    expect(view).toMatchObject({ outdated: true, version: 4 });
+    expect(view).toMatchObject({ wait: { isOutdated: true }, version: 4 });
     expect(shownChanges(view)).toEqual(['The text changed from “Fly.” to “Take the train.”']);
   });
 });

@@ -155,7 +155,7 @@ describe('an approved order', () => {
     await setAmount(story, 50_000);
 
     expect(accepted(await story.withdraw('ben'))).toMatchObject({
-      outdated: false,
+      wait: expect.not.objectContaining({ isOutdated: true }),
       fields: [['Amount: 50,000']],
       may: { decide: { change: expect.toSatisfy((shown) => JSON.stringify(shown).includes('from 500 to 50,000')) } },
       steps: [{ state: 'open' }, { state: 'waiting' }],

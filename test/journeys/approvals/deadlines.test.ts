@@ -125,7 +125,8 @@ it('requests a renewal before an approval lapses', async () => {
   await story.start('Valid for days');
   await story.decide('ben', 'approve');
   expect((await story.approval()).validUntil).toBe(story.sandbox.clock.now() + 240 * HOUR_MS);
-  const states = async () => (await story.panel()).approvals.map(({ state, lapsed }) => (lapsed ? 'lapsed' : state));
+  const states = async () =>
+    (await story.panel()).approvals.map(({ state, closed }) => (closed?.state === 'lapsed' ? 'lapsed' : state));
 
   await story.hours(140);
   expect(await states()).toEqual(['approved']);

@@ -6,6 +6,7 @@ import { openApi } from '../../support/api-client';
 import { entriesOf } from '../../support/audit-export';
 import {
   accepted,
+  isOutdated,
   openStory,
   PEOPLE,
   type PersonName,
@@ -48,7 +49,7 @@ const ask = (place: Place, input: object, by: PersonName = 'ada') =>
 const restart = (place: Place, approvalId: string) =>
   call(place, 'approvals/act', 'ada', { approvalId, action: { type: 'restart' } });
 const statesOn = async (place: Place) =>
-  (await story.look(place)).approvals.map(({ state, outdated }) => (outdated ? 'outdated' : state));
+  (await story.look(place)).approvals.map((each) => (isOutdated(each) ? 'outdated' : each.state));
 
 it('runs several requests at once, outdates each on an edit, and restarts one with the same approvers and note', async () => {
   const input = { chosen: chosen('ben'), note: 'Section 2 is new', dueOn: '2026-10-14', timeZone: 'America/Denver' };

@@ -19,7 +19,7 @@ it('lapses, tells the requester once, and starts nothing', async () => {
 
   await story.hours(26);
 
-  expect((await story.panel()).approvals).toMatchObject([{ lapsed: true }]);
+  expect((await story.panel()).approvals).toMatchObject([{ closed: { state: 'lapsed' } }]);
   expect(labelsIn(story)).toEqual(['Approval no longer valid', 'No longer valid']);
 });
 

@@ -82,7 +82,7 @@ describe('after a rejection', () => {
       await act(id, action);
       expect([await shown(), await finish()]).toEqual(['Rejected', expect.stringContaining('was rejected')]);
     }
-    expect(await view(first)).toMatchObject({ setAside: 'overruled' });
+    expect(await view(first)).toMatchObject({ closed: { state: 'overruled' } });
 
     await decide(await start(), 'ben');
     expect([await shown(), await finish()]).toEqual([EVERYWHERE, 'Done']);
@@ -230,7 +230,7 @@ it.each(['reject', 'request-changes'] as const)(
     await act(second, 'cancel');
 
     expect([await shown(), await finish()]).toEqual(['Approval cancelled', expect.stringContaining('was cancelled')]);
-    expect(await view(first)).toMatchObject({ setAside: 'replaced' });
+    expect(await view(first)).toMatchObject({ closed: { state: 'replaced' } });
   },
 );
 
@@ -241,7 +241,7 @@ it('restores an approval everywhere if a request with no objections is canceled'
   await act(await start(), 'cancel');
 
   expect(await shown()).toBe(EVERYWHERE);
-  expect((await view(first))?.setAside).toBeUndefined();
+  expect((await view(first))?.closed?.state).toBe('approved');
 });
 
 it('doesn’t let a direct request pass for a definition’s approval in a rule or a search', async () => {
@@ -421,7 +421,7 @@ describe('an edit that Baton couldn’t see', () => {
     await story.hours(2);
 
     expect(await shown()).toBe('Approval outdated');
-    expect(await view(id)).toMatchObject({ outdated: true });
+    expect(await view(id)).toMatchObject({ closed: { state: 'outdated' } });
   });
 
   it('outdates the approval even if another space became visible while the work item’s space was hidden', async () => {

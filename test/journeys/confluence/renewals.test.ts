@@ -324,7 +324,7 @@ describe('the list of renewals', () => {
 describe('the lapses of one day', () => {
   const NO_RENEWAL = { validity: { days: 7 } };
   const lapsedList = (count: number) => `${count} approvals are no longer valid`;
-  const hasLapsed = async (index: number) => (await book.approval('cleo', page(index))).lapsed === true;
+  const hasLapsed = async (index: number) => (await book.approval('cleo', page(index))).closed?.state === 'lapsed';
   /** Her own quiet hours replace working hours, so that notices reach her in the evening and at midnight. */
   const keepCleoAwake = async () =>
     accepted(await book.own('quiet-hours/save', 'cleo', { from: '03:00', to: '04:00', timeZone: 'UTC' }));

@@ -32,7 +32,7 @@ it('lists a number’s first value in the panel, at no cost', async () => {
   const poll = watchPanel(story, 'ada', story.place);
   const after = await poll();
   expect(approvalsIn(after)).toMatchObject([
-    { state: 'approved', outdated: false, lateNumbers: 'Entered after the approval: Amount 90,000' },
+    { closed: { state: 'approved' }, lateNumbers: 'Entered after the approval: Amount 90,000' },
   ]);
   expect(after.points).toBe(before.points);
   expect((await poll()).view).toBeUndefined();
@@ -48,7 +48,7 @@ it.each<[string, Setup, boolean]>([
   const approval = approvalsIn(await watchPanel(story, 'ada', story.place)())?.find(
     ({ state }) => state === 'approved',
   );
-  expect([approval?.outdated, approval?.lateNumbers]).toEqual([outdated, undefined]);
+  expect([approval?.closed?.state === 'outdated', approval?.lateNumbers]).toEqual([outdated, undefined]);
 });
 
 it('says that “the attachments” changed', async () => {

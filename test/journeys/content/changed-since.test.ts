@@ -77,17 +77,17 @@ it('says that the content has changed in the panel and in My work, until the edi
   const { story, approve, retitle } = await givenApproval();
   async function marks() {
     const { rows } = accepted(await story.own<{ rows: ListedApproval[] }>('approvals/done', 'ben'));
-    return [(await story.approval()).hasChanged, rows[0]?.progress?.hasChanged];
+    return [(await story.approval()).closed?.state, rows[0]?.progress?.closed?.state];
   }
   await retitle('Pay 900 euros');
   await approve('ben');
   await approve('cleo');
 
   await retitle('Pay 90,000 euros');
-  expect(await marks()).toEqual([true, true]);
+  expect(await marks()).toEqual(['changed', 'changed']);
 
   await retitle('Pay 900 euros');
-  expect(await marks()).toEqual([undefined, undefined]);
+  expect(await marks()).toEqual(['approved', 'approved']);
 });
 
 it('rewrites the byline of a page after an edit, and after the edit is undone', async () => {

@@ -54,8 +54,7 @@ describe('an approved page', () => {
     expect(await isOutdated(story)).toBe(true);
     accepted(await story.act('ada', { type: 'restart' }, place));
     expect(accepted(await story.decide('ben', 'approve', { place }))).toMatchObject({
-      state: 'approved',
-      outdated: false,
+      closed: { state: 'approved' },
     });
   });
 

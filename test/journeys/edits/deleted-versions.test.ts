@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { accountId } from '../../../sandbox/world/world';
 import { forgetMember } from '../../support/fill-store';
 import { openMacro } from '../../support/sign-offs';
-import { storyOf } from '../../support/story';
+import { isOutdated, storyOf } from '../../support/story';
 import { asking, EVERYONE, openApproved, openPolicy, PAGE, type Policy, RENEWING } from './policy';
 
 const SECRET = 'Kingfisher';
@@ -152,11 +152,11 @@ it.each([1, 2])('goes on ignoring minor edits, and only those, after version %i 
   await policy.edit('cleo', 200, { minor: true });
   await policy.edit('cleo', 201, { minor: true });
   deleteVersion(policy, number);
-  expect((await policy.newest()).outdated).toBe(false);
+  expect(isOutdated(await policy.newest())).toBe(false);
   await policy.edit('cleo', 202, { minor: true });
-  expect((await policy.newest()).outdated).toBe(false);
+  expect(isOutdated(await policy.newest())).toBe(false);
   await policy.edit('cleo', 900);
-  expect((await policy.newest()).outdated).toBe(true);
+  expect(isOutdated(await policy.newest())).toBe(true);
 });
 
 it('names no version as approved, or to restore, after Confluence has renumbered them', async () => {

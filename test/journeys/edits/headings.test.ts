@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
-import type { VoidReason } from '../../../src/approvals/core/verdict/verdict';
+import type { VoidReason } from '../../../src/base/shared/text/closed-states';
 import { wordsOf } from '../../support/slack-reading';
 import {
   accepted,

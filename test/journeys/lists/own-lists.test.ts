@@ -25,7 +25,7 @@ it('moves a request to Done for its requester and for the approver who decided',
   await company.settle();
 
   expect(await queryPages('ada', 'requested')).toEqual([[]]);
-  expect(await queryPages('ada', 'done')).toMatchObject([[{ progress: { state: 'rejected' } }]]);
+  expect(await queryPages('ada', 'done')).toMatchObject([[{ progress: { closed: { state: 'rejected' } } }]]);
   expect(await queryPages('ben', 'done')).toMatchObject([[{ decision: { kind: 'reject' } }]]);
   expect(await queryPages('cleo', 'done')).toEqual([[]]);
 });

@@ -65,7 +65,10 @@ describe('a deleted work item, a hidden page, and an open approval', () => {
       definitionVersion: 1,
       startedAt: expect.any(Number),
     };
-    expect(answer.hidden).toEqual([{ ...bare, outcome: 'approved', closedAt: expect.any(Number) }, bare]);
+    expect(answer.hidden).toEqual([
+      { ...bare, outcome: { state: 'approved', by: 'people' }, closedAt: expect.any(Number) },
+      bare,
+    ]);
     expect(keysIn(answer)).toEqual(['SHOP-2']);
     expect(JSON.stringify(answer)).not.toMatch(/SHOP-1|Return policy|secret/);
   });

@@ -156,7 +156,7 @@ describe('a view', () => {
     story.sandbox.clock.advance(expiresInMs - 1_000);
     expect((await poll()).view).toBeUndefined();
     story.sandbox.clock.advance(1_000);
-    expect(approvalsIn(await poll())?.map(({ final }) => final)).toEqual([undefined]);
+    expect(approvalsIn(await poll())?.map(({ closed }) => closed?.finalAt)).toEqual([undefined]);
   });
 
   it('doesn’t count as changed when only its version has expired', async () => {

@@ -220,7 +220,7 @@ it('never shows Approved for a page edited after approval, even if the policy ig
 
   const list = await spaceRows(story);
 
-  expect(statesOf(list)).toEqual(['Lost: outdated', 'Minor: edited', 'Unwatched: edited']);
+  expect(statesOf(list)).toEqual(['Lost: outdated', 'Minor: changed', 'Unwatched: changed']);
   expect(countsOf(list)).toMatchObject({ outdated: '1', approved: '2' });
   await story.settle(0.1);
   const again = await measured(story.sandbox, () => spaceRows(story));

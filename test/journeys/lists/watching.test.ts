@@ -142,11 +142,13 @@ describe('a poll of the panel', () => {
     const story = await pendingRelease({ terms: { undoMinutes: 5 } });
     await story.decide('ben', 'reject', 'No');
     const poll = watchPanel(story, 'ben', SHOP_1);
-    expect(approvalsIn(await poll())?.[0]?.final).toBeDefined();
+    expect(approvalsIn(await poll())?.[0]?.closed?.finalAt).toBeDefined();
 
     story.sandbox.clock.advance(5 * MINUTE_MS);
 
-    expect(approvalsIn(await poll())?.map(({ final, may }) => [final, may.withdraw])).toEqual([[undefined, undefined]]);
+    expect(approvalsIn(await poll())?.map(({ closed, may }) => [closed?.finalAt, may.withdraw])).toEqual([
+      [undefined, undefined],
+    ]);
   });
 
   it('offers a new definition at its next poll', async () => {

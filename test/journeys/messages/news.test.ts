@@ -139,7 +139,7 @@ it('names a vote’s options in its reminder, and calls its outcome "approved" n
     'Policy: vote closed',
   );
   expect(await story.sandbox.byline(place.id, CLEO)).toMatchObject({ title: 'Vote closed' });
-  expect(await story.approval('ada', place)).toMatchObject({ state: 'approved', isPassedByVote: true });
+  expect(await story.approval('ada', place)).toMatchObject({ closed: { state: 'approved', by: 'vote' } });
 
   await retitle('Returns');
   accepted(await story.act('ada', { type: 'restart' }, place));

@@ -6,6 +6,7 @@ import { lazilyFor } from '../../../src/base/shared/lazily';
 import { choicesOf, wordsOf } from '../../support/slack-reading';
 import {
   accepted,
+  isOutdated,
   openStory,
   PEOPLE,
   type PersonName,
@@ -98,7 +99,7 @@ const finished =
   };
 
 const approvalStates = async (story: Story) => ({
-  approvals: (await story.panel()).approvals.map(({ state, outdated }) => [state, outdated]),
+  approvals: (await story.panel()).approvals.map((each) => [each.state, isOutdated(each)]),
   unrelayed: story.stored('approval').filter(({ value }) => value.owedSince !== 0),
   unfinished: (await story.history()).filter(({ status }) => ['pending', 'sending'].includes(status)),
   comments: story.comments().length,

@@ -39,7 +39,7 @@ it.each(Object.keys(ENDINGS))('asks again with one click if the approval %s', as
   const { told } = await story.press('ada', 'request-again');
 
   expect(told).toContain('You requested approval of SHOP-1 again.');
-  expect(await open()).toMatchObject([{ outdated: false, requester: PEOPLE.ada.accountId }]);
+  expect(await open()).toMatchObject([{ wait: { holdUp: 'waiting' }, requester: PEOPLE.ada.accountId }]);
   expect(actionsOf(story.message('ben'))).toContain('approve');
 });
 
@@ -131,7 +131,7 @@ it('starts nothing for a requester who has lost access', async () => {
   story.sandbox.jira.restrict('SHOP-1', { users }, PEOPLE.ada.accountId);
 
   expect((await story.press('cleo', 'request-again')).told).toContain('couldn’t confirm that you can open');
-  expect(await open()).toMatchObject([{ outdated: true }]);
+  expect(await open()).toMatchObject([{ wait: { isOutdated: true } }]);
 });
 
 it('says that an earlier approval counts only while a restart would end it', async () => {

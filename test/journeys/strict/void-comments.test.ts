@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Adf } from '../../../sandbox/atlassian/adf';
 import { adfToText } from '../../../sandbox/atlassian/adf-text';
-import type { VoidReason } from '../../../src/approvals/core/verdict/verdict';
+import type { VoidReason } from '../../../src/base/shared/text/closed-states';
 import { accepted, PEOPLE, type Place, RETURN_POLICY, SHOP_1, type Story } from '../../support/story';
 import { HIGH_PRIORITY, openStrictRequest, SIGNED_OFF, shopItem, TO_DONE } from '../../support/strict-site';
 

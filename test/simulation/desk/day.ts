@@ -2,6 +2,7 @@ import type { Snapshot } from '../../../sandbox/documents';
 import type { Fault } from '../../../sandbox/faults';
 import type { SandboxOptions } from '../../../sandbox/model';
 import { DAY_MS, HOUR_MS } from '../../../src/base/shared/durations';
+import { isOutdated } from '../../support/story';
 import { addEnding } from '../ending/ending';
 import { prepareOwnSite } from '../own-site';
 import { createDayRandom, type Random } from '../random';
@@ -138,7 +139,7 @@ async function recover(day: DeskDay, pauseMs: number): Promise<void> {
   for (const request of requests) {
     const { approvals } = await story.look(request.place);
     day.log.tell(
-      `  ${request.title} is ${approvals.map(({ state, outdated }) => `${state}${outdated ? ' (outdated)' : ''}`).join(', ')}`,
+      `  ${request.title} is ${approvals.map((each) => `${each.state}${isOutdated(each) ? ' (outdated)' : ''}`).join(', ')}`,
     );
     for (const consent of request.consents) consent.isInFlight = false;
     checkGrounds(day, request, approvals);

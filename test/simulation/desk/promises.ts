@@ -95,8 +95,10 @@ export function followConsents(day: DeskDay): void {
       consent.isEntitled ||= consent.isInFlight && isEntitled(day, request, consent.by);
 }
 
-const counts = ({ outdated, setAside, state }: ApprovalView): boolean =>
-  !outdated && setAside === undefined && (state === 'approved' || state === 'pending');
+const counts = ({ closed, wait }: ApprovalView): boolean =>
+  closed ? ['approved', 'changed', 'provisional'].includes(closed.state) : !wait?.isOutdated && !wait?.isOverruled;
+
+const isFinal = ({ closed }: ApprovalView): boolean => closed?.finalAt === undefined;
 
 export function checkGrounds(day: DeskDay, request: DeskRequest, approvals: readonly ApprovalView[]): void {
   const content = presentContentOf(request);
@@ -125,7 +127,7 @@ export function checkCustomerHears(
   mayBeLate: boolean,
 ): void {
   const comments = publicComments(day.sandbox, place.id);
-  const final = approvals.filter((each) => each.final === undefined);
+  const final = approvals.filter(isFinal);
   const approved = final.filter(({ state }) => state === 'approved');
   const rejected = final.filter(({ state }) => state === 'rejected').length;
   const ranges = [
@@ -161,19 +163,19 @@ const isSkipped = ({ state, steps }: ApprovalView): boolean =>
 
 /** The verdict as a reader of the panel understands it. */
 function verdictIn(approvals: readonly ApprovalView[]): string | undefined {
-  if (approvals.some((each) => counts(each) && each.state === 'approved' && each.final === undefined))
-    return 'approved';
+  if (approvals.some((each) => counts(each) && each.state === 'approved' && isFinal(each))) return 'approved';
   const [newest] = [...approvals.filter((each) => !isSkipped(each)), ...approvals];
   // The customer hears of a rejection once it is final.
-  const canRejectionBeUndone = approvals.some(({ state, final }) => state === 'rejected' && final !== undefined);
-  if (newest?.setAside === 'overruled') return canRejectionBeUndone ? 'pending' : 'rejected';
-  if (newest?.state === 'rejected' && newest.final !== undefined) return 'pending';
+  const canRejectionBeUndone = approvals.some((each) => each.state === 'rejected' && !isFinal(each));
+  if (newest?.closed?.state === 'overruled' || newest?.wait?.isOverruled)
+    return canRejectionBeUndone ? 'pending' : 'rejected';
+  if (newest?.state === 'rejected' && !isFinal(newest)) return 'pending';
   if (newest?.state !== 'approved') return newest?.state;
-  return newest.outdated ? 'outdated' : 'provisional';
+  return newest.closed?.state === 'outdated' ? 'outdated' : 'provisional';
 }
 
-const needsRepair = ({ state, outdated, steps }: ApprovalView): boolean =>
-  state === 'pending' && (outdated || steps.some(({ deadlock }) => deadlock !== undefined));
+const needsRepair = ({ state, wait, steps }: ApprovalView): boolean =>
+  state === 'pending' && (wait?.isOutdated === true || steps.some(({ deadlock }) => deadlock !== undefined));
 
 function entryFor(state: string | undefined, approvals: readonly ApprovalView[]): object {
   const isStuck = state === 'outdated' || (state === 'pending' && approvals.slice(0, 1).some(needsRepair));

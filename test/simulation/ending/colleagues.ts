@@ -80,7 +80,8 @@ async function requestAgain(visit: Visit, { click }: Item): Promise<boolean> {
 
 /** Cancelling is a way out only for a request that can't go on, and whose restart is needless or refused. */
 export async function cancelDeadEnd(visit: Visit, { text }: Pick<Item, 'text'>): Promise<boolean> {
-  const { id, may, outdated, awaitsRestart, steps, turns, editMark } = visit.approval;
+  const { id, may, wait, awaitsRestart, steps, turns, editMark } = visit.approval;
+  const outdated = wait?.isOutdated === true;
   const isStuck = steps.some(({ deadlock }) => deadlock !== undefined);
   if (!may.cancel || !(outdated || isStuck)) return false;
   // The list may have been read before a restart, and a row of App Home doesn't say which request it is about.

@@ -162,7 +162,7 @@ const isOpenRenewal = ({ best }: Judged, approvalId: string): boolean =>
 function isRowWrong({ approvalId, state }: ListRow, series: Asked): boolean {
   const { holds = false, by } = series.verdict ?? {};
   const isHolder = holds && by === approvalId;
-  if (state !== 'approved' && state !== 'edited') return isHolder && !series.plan.direct;
+  if (state !== 'approved' && state !== 'changed') return isHolder && !series.plan.direct;
   return !isHolder && !(holds && isOpenRenewal(series, approvalId));
 }
 

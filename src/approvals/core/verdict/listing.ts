@@ -15,18 +15,11 @@ import { lacksRequester } from '../turns/requester-turns';
  * end with the approval's ID, so a list can continue after any row, even across merged partitions.
  */
 
+export type OpenStage = 'waiting' | 'overdue' | 'stuck' | 'pending-outdated';
+
 /** Each approval is in exactly one stage. `outdated`, `lapsed` and `replaced` are approved ones that no longer count. */
 export type ListStage =
-  | 'waiting'
-  | 'overdue'
-  | 'stuck'
-  | 'pending-outdated'
-  | ClosedApproval['status']
-  | 'outdated'
-  | 'lapsed'
-  | 'replaced'
-  | 'archived'
-  | 'unlisted';
+  OpenStage | ClosedApproval['status'] | 'outdated' | 'lapsed' | 'replaced' | 'archived' | 'unlisted';
 
 /**
  * Stuck and outdated approvals are indexed separately if they are also overdue, so that listing all overdue approvals
@@ -90,18 +83,22 @@ export const isStuck = (approval: PendingApproval): boolean =>
   lacksRequester(approval) ||
   approval.steps.some((step) => step.status === 'open' && step.deadlock !== undefined);
 
+/** Whether a newer approval has taken the place of this approved one. Its own renewal doesn't, until that is final. */
+export const isReplaced = ({ status, listing }: Approval): boolean =>
+  status === 'approved' && listing?.replacedBy !== undefined && listing.renewal === undefined;
+
 /** A trial is a test request from Get started. `shelved` means archived or deleted. */
 export function stageOf(approval: Approval): ListStage {
   if (isTrial(approval) || isDeleted(approval)) return 'unlisted';
   if (approval.status === 'pending') return openStageOf(approval);
   if (approval.shelved !== undefined) return 'archived';
   if (approval.status !== 'approved') return approval.status;
-  if (approval.listing?.replacedBy !== undefined && approval.listing.renewal === undefined) return 'replaced';
+  if (isReplaced(approval)) return 'replaced';
   if (approval.validity === 'lapsed') return 'lapsed';
   return approval.outdatedAt === undefined ? 'approved' : 'outdated';
 }
 
-function openStageOf(approval: PendingApproval): ListStage {
+export function openStageOf(approval: PendingApproval): OpenStage {
   if (isStuck(approval)) return 'stuck';
   if (approval.outdatedAt !== undefined) return 'pending-outdated';
   return overdueSince(approval) === undefined ? 'waiting' : 'overdue';

@@ -1,4 +1,5 @@
 import type { ApprovalId, DefinitionId, Instant } from '../../../base/shared/brand';
+import type { VoidReason } from '../../../base/shared/text/closed-states';
 import { currentContent, isDeleted, isRenewal, isSameContent, isTrial } from '../approval';
 import { rejectsFilesOf } from '../content/attachments';
 import { isDirect } from '../direct';
@@ -89,18 +90,17 @@ export const holdsIn = (series: readonly Approval[], approval: Approval, at: Ins
 
 function decidingApprovalFor(approval: Approval, series: readonly Approval[], at: Instant): DecidingApproval {
   const rejection = overrulerOf(approval, series);
-  return rejection ? { approval: rejection, state: 'rejected' } : { approval, state: stateOf(approval, at) };
+  if (rejection) return { approval: rejection, state: 'rejected' };
+  return { approval, state: approval.status === 'pending' ? 'pending' : ownStateOf(approval, at) };
 }
 
-function stateOf(approval: Approval, at: Instant): DecidingApproval['state'] {
+/** The state that a closed approval gives its series, unless another one overrules or replaces it. */
+export function ownStateOf(approval: ClosedApproval, at: Instant): Exclude<DecidingApproval['state'], 'pending'> {
   if (approval.status !== 'approved') return approval.status;
   // A deleted approval keeps its place in the series, so that deleting it never makes an older one hold again.
   if (isDeleted(approval)) return 'cancelled';
   return ownVoidReasonOf(approval, at) ?? (approval.settled ? 'approved' : 'provisional');
 }
-
-/** Why an approval that was approved doesn't count. */
-export type VoidReason = 'overruled' | 'lapsed' | 'outdated';
 
 /**
  * The verdict on one approval for its messages, which are drawn from its record alone. Its listing has the answer of
@@ -111,7 +111,7 @@ export function voidReasonOf(approval: Approval, at: Instant = AS_RECORDED): Voi
   return approval.listing?.setAside === 'overruled' ? 'overruled' : ownVoidReasonOf(approval, at);
 }
 
-function ownVoidReasonOf(approval: ClosedApproval, at: Instant): 'lapsed' | 'outdated' | undefined {
+function ownVoidReasonOf(approval: ClosedApproval, at: Instant): Exclude<VoidReason, 'overruled'> | undefined {
   const { outdatedAt, validUntil = Number.POSITIVE_INFINITY, validity } = approval;
   // The sweep may not have recorded the lapse yet.
   if (validity === 'lapsed' || at >= validUntil) return 'lapsed';

@@ -1,6 +1,7 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 import { shortListParts } from '../../../base/shared/format';
 import { stepLabel } from '../../../base/shared/steps/step-names';
+import { CLOSED_STATES } from '../../../base/shared/text/closed-states';
 import type { Notification, PlannedNotification } from '../../../messaging/core/model';
 import { readyAtOf } from '../../../messaging/core/quiet';
 import { readsFromOutside } from '../../../messaging/core/stored-access';
@@ -26,7 +27,7 @@ import type { OfferedActions } from '../slack/buttons';
 import type { NoticeOption } from '../words/advice';
 import { duePhrase } from '../words/due';
 import { latestChangesOf, latestSectionsOf } from '../words/sections';
-import { hasOnlyApprover, progressText, shownTally, TRIAL_RESULT, tallyText, VOID_LABEL } from '../words/status';
+import { hasOnlyApprover, progressText, shownTally, TRIAL_RESULT, tallyText } from '../words/status';
 import { detailsFor } from './details';
 
 /**
@@ -151,7 +152,7 @@ function statementOf(approval: Approval, type: MessageType, values: Values): Sta
   if (isTestDecided) return { ...statement, template: { ...statement.template, ...TEST_WORKED } };
   const voidReason = voidReasonOf(approval);
   if (voidReason === undefined || !SAYS_APPROVED.includes(type)) return statement;
-  const label = VOID_LABEL[voidReason];
+  const label = CLOSED_STATES[voidReason].heading;
   return { ...statement, template: { ...statement.template, id: 'approval.void', name: label, label } };
 }
 

@@ -1,4 +1,5 @@
 import { isExternal, type PersonId } from '../../../base/shared/brand';
+import type { VoidReason } from '../../../base/shared/text/closed-states';
 import { oneLine } from '../../../clients/mail/text';
 import { readsFromOutside } from '../../../messaging/core/stored-access';
 import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
@@ -13,7 +14,7 @@ import { countsEveryone } from '../../core/steps/quorum';
 import { actingRequester } from '../../core/steps/stand-in';
 import { isEscalatedTo } from '../../core/steps/steps';
 import { countVotes, tiedIn } from '../../core/steps/vote';
-import { type VoidReason, voidReasonOf } from '../../core/verdict/verdict';
+import { voidReasonOf } from '../../core/verdict/verdict';
 import { CHANGED_SINCE, noConsentText } from '../../core/words';
 import { formerHolderOf } from '../card';
 import { missingNote } from '../words/conditions';

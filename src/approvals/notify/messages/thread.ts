@@ -1,11 +1,12 @@
 import type { Instant } from '../../../base/shared/brand';
+import { CLOSED_STATES, type VoidReason } from '../../../base/shared/text/closed-states';
 import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { isPassedByVote } from '../../core/approval';
 import type { Approval, ClosedApproval, Step } from '../../core/model';
 import { closingDecisionOf } from '../../core/steps/decisions';
 import { isEscalatedTo } from '../../core/steps/steps';
-import { type VoidReason, voidReasonOf } from '../../core/verdict/verdict';
-import { countText, hasOnlyApprover, OUTCOME_LABEL, VOID_TEXT, whenFinal } from '../words/status';
+import { voidReasonOf } from '../../core/verdict/verdict';
+import { countText, hasOnlyApprover, outcomeLabelOf, whenFinal } from '../words/status';
 import {
   type ApprovalMessage,
   asOf,
@@ -90,7 +91,7 @@ function voidReply(source: MessageSource, approval: ClosedApproval, reason: Void
   const isInNotes = reason === 'overruled' || (reason === 'outdated' && approval.missingSteps !== undefined);
   return {
     ...say(source, 'channel-outcome'),
-    notes: [...outcomeNotes(approval), ...(isInNotes ? [] : [[VOID_TEXT[reason]]])],
+    notes: [...outcomeNotes(approval), ...(isInNotes ? [] : [[CLOSED_STATES[reason].voidText]])],
     facts: [],
   };
 }
@@ -114,7 +115,7 @@ function outcomeAfterDecision(source: MessageSource, approval: ClosedApproval): 
 function finalNote(approval: ClosedApproval): Phrase {
   const isFinalAtOnce = approval.finalAt <= approval.closedAt;
   if (isPassedByVote(approval)) return isFinalAtOnce ? ['The result is final.'] : phrase`Final ${whenFinal(approval)}.`;
-  const label = OUTCOME_LABEL[approval.status];
+  const label = outcomeLabelOf(approval);
   return isFinalAtOnce ? [`${label}, and final.`] : phrase`${label}, final ${whenFinal(approval)}.`;
 }
 

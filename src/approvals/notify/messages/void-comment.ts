@@ -1,9 +1,10 @@
 import { list } from '../../../base/shared/format';
+import type { VoidReason } from '../../../base/shared/text/closed-states';
 import { type AdfBlock, paragraph, text } from '../../../clients/atlassian/adf';
 import type { Effect } from '../../../site/subjects/core/model';
 import { closingVersionOf } from '../../core/content/page-versions';
 import type { Approval } from '../../core/model';
-import { type VoidReason, voidReasonOf } from '../../core/verdict/verdict';
+import { voidReasonOf } from '../../core/verdict/verdict';
 import { itemOf } from '../words/status';
 
 /**

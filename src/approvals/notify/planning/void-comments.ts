@@ -1,11 +1,11 @@
 import type { Instant } from '../../../base/shared/brand';
 import { MINUTE_MS } from '../../../base/shared/durations';
+import type { VoidReason } from '../../../base/shared/text/closed-states';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
 import { isSubjectGone, isTrial } from '../../core/approval';
 import { outdates } from '../../core/content/outdated';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
-import type { VoidReason } from '../../core/verdict/verdict';
 import { COMMENTS_WRITE } from '../keys';
 import { mayChangeHeading } from './event-rules';
 

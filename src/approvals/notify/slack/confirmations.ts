@@ -8,9 +8,8 @@ import { asksCustomerForChanges } from '../../core/customer';
 import { peopleRemindedBy } from '../../core/deadlines/reminding';
 import type { Approval, ClosedApproval, DecisionKind, Step } from '../../core/model';
 import { decisionOf } from '../../core/steps/seat';
-import { voidReasonOf } from '../../core/verdict/verdict';
 import { DECIDED, decidedText } from '../../core/words';
-import { TRIAL_RESULT, VOID_TEXT, whenFinal } from '../words/status';
+import { TRIAL_RESULT, voidTextOf, whenFinal } from '../words/status';
 import { type ClickContext, namesInSlack } from './answers';
 
 type CompletedAction =
@@ -114,8 +113,8 @@ const outcomeText = (approval: ClosedApproval): string =>
   isPassedByVote(approval) ? 'The vote is closed.' : OUTCOME_TEXTS[approval.status];
 
 function outcomeSentences(kind: DecisionKind, approval: ClosedApproval): readonly string[] {
-  const voidReason = voidReasonOf(approval);
-  if (voidReason !== undefined) return [VOID_TEXT[voidReason]];
+  const voidText = voidTextOf(approval);
+  if (voidText !== undefined) return [voidText];
   const { status, settled, finalAt, closedAt } = approval;
   const isSameAsDecision = DECIDED[kind] === status;
   const isFinal = settled || finalAt <= closedAt;

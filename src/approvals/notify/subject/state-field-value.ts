@@ -1,11 +1,10 @@
 import type { DefinitionId } from '../../../base/shared/brand';
-import { hasChangedSinceDecision, isPassedByVote } from '../../core/approval';
-import { isDirect } from '../../core/direct';
 import type { Approval } from '../../core/model';
 import { type HoldUp, waitStateOf } from '../../core/turns/wait-state';
-import { AS_RECORDED, type DecidingApproval, overallVerdictOf } from '../../core/verdict/verdict';
+import { type DecidingStateName, decidingStateOf } from '../../core/verdict/closed-state';
+import { AS_RECORDED, overallVerdictOf } from '../../core/verdict/verdict';
 
-type FieldState = HoldUp | Exclude<DecidingApproval['state'], 'pending'> | 'changed' | 'vote' | 'direct';
+type FieldState = HoldUp | DecidingStateName | 'vote' | 'direct';
 
 /**
  * The values of the field "Baton approval". Customers' filters depend on them, so they share no text with the screens,
@@ -36,13 +35,12 @@ export const STATE_FIELD_VALUES: Readonly<Record<FieldState, string>> = {
  */
 export function toStateFieldValue(approvals: readonly Approval[], archived?: readonly DefinitionId[]): string | null {
   const verdict = overallVerdictOf(approvals, AS_RECORDED, archived);
-  return verdict === undefined ? null : STATE_FIELD_VALUES[fieldStateOf(verdict)];
+  return verdict === undefined ? null : STATE_FIELD_VALUES[fieldStateOf(verdict.approval)];
 }
 
-function fieldStateOf({ state, approval }: DecidingApproval): FieldState {
-  if (state === 'pending') return approval.status === 'pending' ? waitStateOf(approval).holdUp : 'waiting';
-  if (state !== 'approved') return state;
-  if (isPassedByVote(approval)) return 'vote';
-  if (isDirect(approval.definition)) return 'direct';
-  return hasChangedSinceDecision(approval) ? 'changed' : 'approved';
+function fieldStateOf(approval: Approval): FieldState {
+  if (approval.status === 'pending') return waitStateOf(approval).holdUp;
+  const { state, by } = decidingStateOf(approval, AS_RECORDED);
+  const counts = state === 'approved' || state === 'changed';
+  return counts && (by === 'vote' || by === 'direct') ? by : state;
 }

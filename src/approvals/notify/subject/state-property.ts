@@ -1,11 +1,13 @@
 import { type AccountId, accountsAmong, type DefinitionId, type Instant } from '../../../base/shared/brand';
 import { plural } from '../../../base/shared/format';
+import { CLOSED_STATES, closedHeadingOf, type Tone } from '../../../base/shared/text/closed-states';
 import type { Subject } from '../../../site/subjects/core/model';
 import { hasChangedSinceDecision, isDeleted } from '../../core/approval';
 import { isDirect } from '../../core/direct';
-import type { Approval, ClosedApproval } from '../../core/model';
+import type { Approval, ClosedApproval, PendingApproval } from '../../core/model';
 import { tally } from '../../core/steps/quorum';
 import { waitStateOf } from '../../core/turns/wait-state';
+import { decidingStateOf } from '../../core/verdict/closed-state';
 import {
   AS_RECORDED,
   type DecidingApproval,
@@ -13,7 +15,7 @@ import {
   openAmong,
   overallVerdictOf,
 } from '../../core/verdict/verdict';
-import { renewingLabelOf, subjectLabelOf, VOID_LABEL } from '../words/status';
+import { renewingLabelOf, subjectLabelOf } from '../words/status';
 import { HOLD_UP_LABELS } from '../words/wait-state';
 
 /**
@@ -72,31 +74,27 @@ const LIMIT_BYTES = 32_768;
 /** Leaves room for the member that `environment.ts` adds. */
 const MAX_BYTES = LIMIT_BYTES - 64;
 
-const LABELS: Record<Exclude<State, 'approved' | 'accepted'>, string> = {
-  pending: HOLD_UP_LABELS.waiting,
-  rejected: 'Rejected',
-  expired: 'Approval expired',
-  cancelled: 'Approval cancelled',
-  outdated: VOID_LABEL.outdated,
-  lapsed: VOID_LABEL.lapsed,
-};
+type SubjectBadge = { readonly label: string; readonly tone: Tone };
 
-function labelOf({ state, approval, renewal }: DecidingApproval): string {
-  if (state === 'provisional') return `${subjectLabelOf(approval)}, not final yet`;
-  if (state !== 'approved') return LABELS[state];
-  return renewal === undefined ? subjectLabelOf(approval) : renewingLabelOf(approval);
+/** What the lozenge and the byline say. For display only: JQL has fewer states. */
+function badgeOf({ approval, renewal }: DecidingApproval, at: Instant): SubjectBadge {
+  if (approval.status === 'pending') return openBadgeOf(approval);
+  const closed = decidingStateOf(approval, at);
+  const saysApproved = ['approved', 'changed', 'provisional'].includes(closed.state);
+  if (saysApproved && approval.unreadable !== undefined)
+    return { label: UNCHECKED_LABELS[approval.subject.kind], tone: 'warning' };
+  const isRenewing = closed.state === 'approved' && renewal !== undefined;
+  const label = isRenewing ? renewingLabelOf(approval) : closedHeadingOf(closed, subjectLabelOf(approval));
+  return { label, tone: CLOSED_STATES[closed.state].tone };
 }
 
 const UNCHECKED_LABELS = { page: 'Baton can’t check this page', 'work-item': 'Baton can’t check this work item' };
 
-/** The label for content that has changed since a decision, or may have. The state in JQL stays the same. */
-function changedLabelOf(verdict: DecidingApproval): string | undefined {
-  const { approval, state } = verdict;
-  const saysApproved = state === 'approved' || state === 'provisional';
-  if (saysApproved && approval.unreadable !== undefined) return UNCHECKED_LABELS[approval.subject.kind];
-  if (!hasChangedSinceDecision(approval)) return undefined;
-  if (state === 'approved') return `${subjectLabelOf(approval)}, changed since`;
-  return state === 'pending' ? 'Waiting, content changed' : undefined;
+function openBadgeOf(approval: PendingApproval): SubjectBadge {
+  const { holdUp } = waitStateOf(approval);
+  if (holdUp !== 'waiting') return { label: HOLD_UP_LABELS[holdUp], tone: 'warning' };
+  if (hasChangedSinceDecision(approval)) return { label: 'Waiting, content changed', tone: 'warning' };
+  return { label: HOLD_UP_LABELS.waiting, tone: 'waiting' };
 }
 
 /** The approval of which the lozenge and the byline say that it isn't final yet, until its time has come. */
@@ -105,17 +103,9 @@ export function shownAsProvisional(
   at: Instant,
   archived?: ArchivedDefinitionIds,
 ): ClosedApproval | undefined {
-  const verdict = overallVerdictOf(approvals, at, archived);
-  if (verdict?.state !== 'provisional' || verdict.approval.status === 'pending' || changedLabelOf(verdict))
-    return undefined;
-  return verdict.approval.finalAt > at ? verdict.approval : undefined;
-}
-
-/** What holds up an open approval, or else that the content has changed. For display only: JQL has fewer states. */
-function warningOf(verdict: DecidingApproval): string | undefined {
-  const { state, approval } = verdict;
-  const holdUp = state === 'pending' && approval.status === 'pending' ? waitStateOf(approval).holdUp : 'waiting';
-  return holdUp === 'waiting' ? changedLabelOf(verdict) : HOLD_UP_LABELS[holdUp];
+  const { state, approval } = overallVerdictOf(approvals, at, archived) ?? {};
+  if (state !== 'provisional' || approval?.status !== 'approved' || approval.unreadable !== undefined) return undefined;
+  return approval.finalAt > at ? approval : undefined;
 }
 
 /** A pending approval counts as outdated if no one can decide on it. */
@@ -125,22 +115,21 @@ function searchStateOf({ state, approval }: DecidingApproval): State {
   return state === 'provisional' ? 'pending' : state;
 }
 
-/** Atlassian's names for the colors of a lozenge. 'moved' is the warning color. */
-const LOZENGE_TYPES: Partial<Record<State, string>> = {
-  pending: 'inprogress',
-  approved: 'success',
-  accepted: 'success',
-  rejected: 'removed',
-  outdated: 'moved',
+/** Atlassian's names for the colors of a lozenge. */
+const LOZENGE_TYPES: Record<Tone, string> = {
+  good: 'success',
+  bad: 'removed',
+  warning: 'moved',
+  waiting: 'inprogress',
+  quiet: 'default',
 };
 
 /** The lozenge that Jira shows next to the issue context panel's label. */
 export function toLozenge(approvals: readonly Approval[], at: Instant = AS_RECORDED, archived?: ArchivedDefinitionIds) {
   const verdict = overallVerdictOf(approvals, at, archived);
   if (verdict === undefined) return undefined;
-  const warning = warningOf(verdict);
-  if (warning !== undefined) return { label: warning, type: 'moved' };
-  return { label: labelOf(verdict), type: LOZENGE_TYPES[searchStateOf(verdict)] ?? 'default' };
+  const { label, tone } = badgeOf(verdict, at);
+  return { label, type: LOZENGE_TYPES[tone] };
 }
 
 export type Byline = { readonly title: string; readonly tooltip: string };
@@ -148,7 +137,7 @@ export type Byline = { readonly title: string; readonly tooltip: string };
 export function toByline(approvals: readonly Approval[], at: Instant, archived?: ArchivedDefinitionIds): Byline {
   const verdict = overallVerdictOf(approvals, at, archived);
   return {
-    title: verdict ? bylineTitleOf(verdict) : 'Approvals',
+    title: verdict ? bylineTitleOf(verdict, at) : 'Approvals',
     tooltip: verdict && !isDeleted(verdict.approval) ? nameOf(verdict) : 'Approvals of this page',
   };
 }
@@ -182,14 +171,14 @@ export const toSubjectProperties = (
   ...(kind === 'page' && { [SEARCH_PROPERTY]: toSearchProperty(approvals, archived) }),
 });
 
-function bylineTitleOf(verdict: DecidingApproval): string {
-  const warning = warningOf(verdict);
-  if (warning !== undefined || verdict.state !== 'pending') return warning ?? labelOf(verdict);
+function bylineTitleOf(verdict: DecidingApproval, at: Instant): string {
+  const { label } = badgeOf(verdict, at);
+  if (label !== HOLD_UP_LABELS.waiting) return label;
   const missing = verdict.approval.steps
     .filter(({ status }) => status === 'open')
     .map(tally)
     .reduce((sum, { needed, approved }) => sum + Math.max(0, needed - approved), 0);
-  return missing === 0 ? LABELS.pending : `Waiting for ${plural(missing, '# approver', '# approvers')}`;
+  return missing === 0 ? label : `Waiting for ${plural(missing, '# approver', '# approvers')}`;
 }
 
 export function toStateProperty(approvals: readonly Approval[], archived?: ArchivedDefinitionIds): StateProperty {

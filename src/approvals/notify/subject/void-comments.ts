@@ -1,5 +1,6 @@
 import { DAY_MS } from '../../../base/shared/durations';
 import { PermanentError, TransientError } from '../../../base/shared/errors';
+import type { VoidReason } from '../../../base/shared/text/closed-states';
 import { document } from '../../../clients/atlassian/adf';
 import type { Notification } from '../../../messaging/core/model';
 import { type DeliveryContext, requirePart } from '../../../messaging/delivery/sending/surfaces';
@@ -9,15 +10,7 @@ import { isApplied } from '../../../site/subjects/core/writes/write';
 import type { Subjects } from '../../../site/subjects/subjects';
 import { effectsOf, isDeleted, isSparedByRenewal } from '../../core/approval';
 import type { Approval } from '../../core/model';
-import {
-  AS_RECORDED,
-  overrulerOf,
-  seriesOf,
-  splitByAge,
-  type VoidReason,
-  verdictOf,
-  voidReasonOf,
-} from '../../core/verdict/verdict';
+import { AS_RECORDED, overrulerOf, seriesOf, splitByAge, verdictOf, voidReasonOf } from '../../core/verdict/verdict';
 import type { StoredApproval } from '../../store/store';
 import { actionKey, OUTCOME_COMMENT } from '../keys';
 import {

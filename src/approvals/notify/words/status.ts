@@ -1,67 +1,47 @@
 import { HOUR_MS } from '../../../base/shared/durations';
 import { plural } from '../../../base/shared/format';
+import { CLOSED_STATES, closedLabelOf, PASSED_LABELS } from '../../../base/shared/text/closed-states';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { Effect, Subject } from '../../../site/subjects/core/model';
-import { isPassedByVote, olderContentOf } from '../../core/approval';
+import { olderContentOf } from '../../core/approval';
 import { versionWith } from '../../core/content/page-versions';
 import { isDirect } from '../../core/direct';
 import { hasEditorConsent } from '../../core/editors/editor-answers';
-import type { Approval, ApprovalOutcome, ClosedApproval, ClosedStep, Decision, Step } from '../../core/model';
+import type { Approval, ClosedApproval, ClosedStep, Decision, Step } from '../../core/model';
 import { type QuorumTally, tally } from '../../core/steps/quorum';
 import { currentApprovers, isUndecided } from '../../core/steps/steps';
 import { countVotes } from '../../core/steps/vote';
-import type { VoidReason } from '../../core/verdict/verdict';
+import { decidedByOf } from '../../core/verdict/closed-state';
+import { voidReasonOf } from '../../core/verdict/verdict';
 import { DECIDED, noConsentText } from '../../core/words';
 
-export const OUTCOME_LABEL: Record<ApprovalOutcome, string> = {
-  approved: 'Approved',
-  rejected: 'Rejected',
-  expired: 'Expired undecided',
-  cancelled: 'Cancelled',
-};
-
 /** What every reader may learn of an approval that its definition's rule gave. */
-export const BY_RULE = 'Approved by rule';
-
-/** What "Approved" is called for this approval. */
-export function passedLabelOf(approval: Approval): string {
-  if (approval.byRule) return BY_RULE;
-  return isPassedByVote(approval) ? 'Vote closed' : OUTCOME_LABEL.approved;
-}
-
-/** For an approval that still counts after an edit, because its definition only reports edits. */
-export const changedSinceLabelOf = (approval: Approval): string => `${passedLabelOf(approval)}, changed since`;
+export const BY_RULE = PASSED_LABELS.rule;
 
 /** What "Approved" is called where it stands for the whole subject, so that a direct request passes for no definition's. */
 export const subjectLabelOf = (approval: Approval): string =>
-  isDirect(approval.definition) ? 'Approved (direct request)' : passedLabelOf(approval);
+  isDirect(approval.definition) ? 'Approved (direct request)' : PASSED_LABELS[decidedByOf(approval)];
 
 /** For an approval that counts while its renewal is open. */
 export const renewingLabelOf = (approval: Approval): string => `${subjectLabelOf(approval)}, renewal open`;
 
+/** How the approval ended, whatever has happened since. */
+export const outcomeLabelOf = (approval: ClosedApproval): string =>
+  closedLabelOf({ state: approval.status, by: decidedByOf(approval) });
+
 /** The outcome within a sentence. */
 export const outcomeWordOf = (approval: Approval): string =>
-  approval.status === 'approved' ? passedLabelOf(approval).toLowerCase() : approval.status;
-
-export const outcomeLabelOf = (approval: ClosedApproval): string =>
-  approval.status === 'approved' ? passedLabelOf(approval) : OUTCOME_LABEL[approval.status];
+  approval.status === 'approved' ? outcomeLabelOf(approval).toLowerCase() : approval.status;
 
 /** "at 4:05 PM", or "as of tomorrow at 4:05 PM". Slack's dates can read "today", so they can't follow "at" or "on". */
 export const whenFinal = ({ finalAt: at, closedAt }: ClosedApproval): Phrase =>
   at - closedAt <= HOUR_MS ? phrase`at ${{ at, slackFormat: '{time}' }}` : phrase`as of ${{ at }}`;
 
-/** What an approval reads in place of "Approved" while it doesn't count. */
-export const VOID_LABEL: Record<VoidReason, string> = {
-  outdated: 'Approval outdated',
-  lapsed: 'Approval no longer valid',
-  overruled: 'Approval overruled',
-};
-
-export const VOID_TEXT: Record<VoidReason, string> = {
-  outdated: 'The approval is outdated.',
-  lapsed: 'The approval is no longer valid.',
-  overruled: 'The approval ended when another one was rejected.',
-};
+/** The sentence that takes the place of "It was approved" while the approval doesn't count. */
+export function voidTextOf(approval: Approval): string | undefined {
+  const reason = voidReasonOf(approval);
+  return reason && CLOSED_STATES[reason].voidText;
+}
 
 export const itemOf = ({ kind }: Subject): string => (kind === 'page' ? 'page' : 'work item');
 
@@ -127,7 +107,7 @@ const approvals = (count: number): string => plural(count, '# approval', '# appr
 export function closingReason(step: Step): string | undefined {
   if (step.status === 'expired') return step.noConsent && noConsentText(step.noConsent);
   if (step.status !== 'approved' && step.status !== 'rejected') return undefined;
-  const verdict = step.winner === undefined ? OUTCOME_LABEL[step.status] : 'Decided';
+  const verdict = step.winner === undefined ? closedLabelOf({ state: step.status, by: 'people' }) : 'Decided';
   switch (step.because) {
     case undefined:
     case 'quorum':

@@ -1,11 +1,11 @@
 import type { Product } from '../../../base/ports';
+import type { ClosedState } from '../../../base/shared/text/closed-states';
 import type { TextWithPeople } from '../../../base/shared/text/with-people';
 import type { StepDeciders } from '../../core/content/approved-text';
 import type { ApprovalOutcome, Step } from '../../core/model';
-import type { ListStage } from '../../core/verdict/listing';
 import type { WaitView } from '../../views/contract';
 import type { ListState } from '../search/filter';
-import type { BackfillView, Count } from '../space/contract';
+import type { BackfillView, Count, RowState } from '../space/contract';
 
 export type { ListState } from '../search/filter';
 
@@ -40,7 +40,7 @@ export type RowEvidence = {
   shownValues: readonly TextWithPeople[];
 };
 
-export type ApprovalRow = {
+export type ApprovalRow = RowState & {
   approvalId: string;
   subject: RowSubject;
   /** The `ref` of its space. */
@@ -48,11 +48,6 @@ export type ApprovalRow = {
   definition: { id: string; name: string };
   requester: string;
   startedAt: number;
-  /**
-   * `returned`: changes were requested. The other three are approved: `provisional` can still be undone, `replaced` was
-   * superseded by a newer approval, and `overruled` by a rejection.
-   */
-  state: Exclude<ListStage, 'archived' | 'unlisted'> | 'returned' | 'provisional' | 'overruled';
   /** Set while the approval is pending. */
   open?: OpenProgress;
   /** Why the approval is stuck: deactivated people, or else a sentence without a period. */
@@ -68,15 +63,12 @@ export type ApprovalRow = {
     /** How each vote ended, without a period. Omitted if there was none. */
     votes?: readonly TextWithPeople[];
     validUntil?: number;
+    /** Set if a newer approval has taken its place, also if it had stopped counting before that. */
+    isReplaced?: true;
     isArchived: boolean;
   };
   /** Set in a list, but not in the result of a bulk action. */
   evidence?: RowEvidence;
-  /** When a `provisional` approval becomes final. */
-  finalAt?: number;
-  /** Set if votes alone passed it, so that it reads "Vote closed" instead of "Approved". */
-  isPassedByVote?: boolean;
-  isByRule?: boolean;
   /** Omitted if there is no one to remind. */
   remind?: RowAction;
   /** The seats that can be given to someone else, including those that deactivated people have left. */
@@ -84,12 +76,9 @@ export type ApprovalRow = {
 };
 
 /** An approval of a work item or page that was deleted, or that the viewer can't open. */
-export type HiddenApprovalRow = Pick<
-  ApprovalRow,
-  'approvalId' | 'definition' | 'startedAt' | 'isPassedByVote' | 'isByRule'
-> & {
-  /** How it ended, whatever has happened since. `provisional` is approved, but can still be undone. */
-  outcome?: ApprovalOutcome | 'provisional';
+export type HiddenApprovalRow = Pick<ApprovalRow, 'approvalId' | 'definition' | 'startedAt'> & {
+  /** How it ended, whatever has happened since. */
+  outcome?: ClosedState<ApprovalOutcome | 'provisional'>;
   closedAt?: number;
   definitionVersion?: number;
 };

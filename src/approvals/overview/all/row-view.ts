@@ -1,7 +1,7 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { unquotedChangeText } from '../../../site/subjects/core/change-text';
 import type { Subject } from '../../../site/subjects/core/model';
-import { hasChangedSinceDecision, isPassedByVote } from '../../core/approval';
+import { hasChangedSinceDecision } from '../../core/approval';
 import { decidersByStep } from '../../core/content/approved-text';
 import { overdueSince } from '../../core/deadlines/overdue';
 import type { Approval, ApprovalOutcome, ClosedApproval, DecisionKind, PendingApproval } from '../../core/model';
@@ -9,13 +9,14 @@ import { tieBreakerOf } from '../../core/steps/vote';
 import { isRunning } from '../../core/steps/waiting';
 import { withNumberedRows, withRowLabels } from '../../core/table/labels';
 import { type WaitState, waitStateOf } from '../../core/turns/wait-state';
-import { listedSubject, rankedStageOf, spaceRef, stageOf } from '../../core/verdict/listing';
-import { verdictOf } from '../../core/verdict/verdict';
+import { closedStateOf, decidedByOf } from '../../core/verdict/closed-state';
+import { isReplaced, listedSubject, rankedStageOf, spaceRef, stageOf } from '../../core/verdict/listing';
 import { approvedForOther } from '../../notify/words/conditions';
 import { voteResultsOf } from '../../notify/words/vote-result';
 import { toRulesView } from '../../views/rules-view';
-import { toStuckView, toWaitView } from '../../views/wait-view';
+import { openRowStateOf, toStuckView, toWaitView } from '../../views/wait-view';
 import { isBehind } from '../search/catch-up';
+import type { RowState } from '../space/contract';
 import type { ApprovalRow, HiddenApprovalRow, OpenProgress } from './contract';
 import { offersOf } from './offers';
 
@@ -35,8 +36,8 @@ const DECIDING: Readonly<Record<ApprovalOutcome, readonly DecisionKind[]>> = {
 
 /** Undefined for an approval that no list shows. */
 export function toApprovalRow(approval: Approval, { subject, viewer, at }: Facts): ApprovalRow | undefined {
-  const state = stateOf(approval, at);
-  if (state === undefined) return undefined;
+  if (stageOf(approval) === 'unlisted') return undefined;
+  const change = changeOf(approval, subject.version);
   const { kind, id, key, title, url } = subject;
   return {
     approvalId: approval.id,
@@ -46,11 +47,10 @@ export function toApprovalRow(approval: Approval, { subject, viewer, at }: Facts
     definition: { id: approval.definition.id, name: approval.definition.name },
     requester: approval.requester,
     startedAt: approval.startedAt,
-    state,
-    isPassedByVote: isPassedByVote(approval) || undefined,
-    isByRule: approval.byRule,
-    ...statusDetailsOf(approval, state),
-    change: changeOf(approval, subject.version),
+    ...(approval.status === 'pending'
+      ? openDetailsOf(approval)
+      : { ...closedStateOf(approval, at, change !== undefined), closed: closedSummaryOf(approval) }),
+    change,
     ...offersOf(approval, viewer, at),
   };
 }
@@ -65,39 +65,13 @@ export function toHiddenRow(approval: Approval): HiddenApprovalRow {
     startedAt,
   };
   if (approval.status === 'pending') return row;
-  return {
-    ...row,
-    outcome: approval.status === 'approved' && !approval.settled ? 'provisional' : approval.status,
-    isPassedByVote: isPassedByVote(approval) || undefined,
-    isByRule: approval.byRule,
-    closedAt: approval.closedAt,
-  };
+  const state = approval.status === 'approved' && !approval.settled ? 'provisional' : approval.status;
+  return { ...row, outcome: { state, by: decidedByOf(approval) }, closedAt: approval.closedAt };
 }
 
-function statusDetailsOf(
-  approval: Approval,
-  state: ApprovalRow['state'],
-): Pick<ApprovalRow, 'open' | 'stuck' | 'closed' | 'finalAt'> {
-  if (approval.status === 'pending') {
-    const wait = waitStateOf(approval);
-    return { open: openProgressOf(approval, wait), stuck: toStuckView(approval, wait) };
-  }
-  return { closed: closedSummaryOf(approval), finalAt: state === 'provisional' ? approval.finalAt : undefined };
-}
-
-/** The stage that the index files the approval under, refined by what the index doesn't tell apart. */
-function stateOf(approval: Approval, at: Instant): ApprovalRow['state'] | undefined {
-  // Archiving hides an approval, but doesn't change its outcome.
-  const isArchived = approval.status !== 'pending' && approval.shelved?.as === 'archived';
-  const stage = stageOf(isArchived ? { ...approval, shelved: undefined } : approval);
-  if (stage === 'unlisted' || stage === 'archived') return undefined;
-  if (approval.status === 'pending')
-    return stage === 'waiting' && waitStateOf(approval).holdUp === 'returned' ? 'returned' : stage;
-  if (approval.listing?.setAside === 'overruled') return 'overruled';
-  if (stage !== 'approved') return stage;
-  // No newer approval has replaced this one, so its verdict needs no other approval of the series.
-  const { state } = verdictOf([approval], at);
-  return state === 'lapsed' || state === 'provisional' ? state : stage;
+function openDetailsOf(approval: PendingApproval): RowState & Pick<ApprovalRow, 'open' | 'stuck'> {
+  const wait = waitStateOf(approval);
+  return { state: openRowStateOf(approval), open: openProgressOf(approval, wait), stuck: toStuckView(approval, wait) };
 }
 
 function openProgressOf(approval: PendingApproval, wait: WaitState): OpenProgress {
@@ -128,6 +102,7 @@ function closedSummaryOf(approval: ClosedApproval): ApprovalRow['closed'] {
     steps: decided,
     votes: votes.length === 0 ? undefined : votes,
     validUntil,
+    isReplaced: isReplaced(approval) || undefined,
     isArchived: shelved?.as === 'archived',
   };
 }

@@ -1,4 +1,5 @@
-import type { RankedStage } from '../../core/verdict/listing';
+import type { ClosedState } from '../../../base/shared/text/closed-states';
+import type { OpenStage } from '../../core/verdict/listing';
 import type { WaitView } from '../../views/contract';
 
 /** The counts above the table, which also filter it. `pages` stands for all rows. */
@@ -9,15 +10,14 @@ export type Count = { value: number; isCut: boolean };
 
 export type SpacePageLink = { id: string; title: string; url: string };
 
-export type SpaceRow = {
+/** A closed approval's state, or the stage of an open one. `returned` means that changes were requested. */
+export type RowState = ClosedState | { state: OpenStage | 'returned'; by?: undefined };
+
+/** An open renewal has the state of the approval that it renews. */
+export type SpaceRow = RowState & {
   approvalId: string;
   page: SpacePageLink;
   definition: { id: string; name: string };
-  /**
-   * `edited`: the approval still counts, but not everyone approved this text. `returned`: changes were requested.
-   * `provisional`: approved, but the last decision can still be undone.
-   */
-  state: RankedStage | 'edited' | 'returned' | 'provisional';
   /** The page's latest edit, if it came after the version that the approval is about. */
   edit?: { by?: string; at: number };
   /** Set while the approval is pending. `version` is the one to decide on. */
@@ -32,14 +32,9 @@ export type SpaceRow = {
   approvedUnnumbered?: Signed;
   /** Set only if an approval is valid or has lapsed. */
   validUntil?: number | 'never';
-  /** When a `provisional` approval becomes final. */
-  finalAt?: number;
-  /** Set if votes alone passed it, so that it reads "Vote closed" instead of "Approved". */
-  isPassedByVote?: boolean;
-  isByRule?: boolean;
 };
 
-type Signed = { by: readonly string[]; at: number; isByRule?: boolean };
+type Signed = { by: readonly string[] | 'rule'; at: number };
 
 /** Who a definition asks first. `people` are the accounts that it names. */
 export type FirstStepView = { asks: string; description: string; people: readonly string[] };

@@ -1,14 +1,14 @@
 import type { Instant } from '../../../base/shared/brand';
 import type { ListedPage } from '../../../clients/atlassian/confluence/lists';
-import { currentContent, isDeleted, isPassedByVote } from '../../core/approval';
+import { currentContent, isDeleted } from '../../core/approval';
 import { decidersOf, hasEarlierDecisions, isClosingText } from '../../core/content/approved-text';
 import { approvedVersionOf, changesUrl, closingContent } from '../../core/content/page-versions';
 import type { Approval, PendingApproval } from '../../core/model';
 import { waitStateOf } from '../../core/turns/wait-state';
-import { type RankedStage, rankedStageOf } from '../../core/verdict/listing';
-import { verdictOf } from '../../core/verdict/verdict';
-import { toStuckView, toWaitView } from '../../views/wait-view';
-import type { SpaceRow } from './contract';
+import { decidingStateOf } from '../../core/verdict/closed-state';
+import { rankedStageOf } from '../../core/verdict/listing';
+import { openRowStateOf, toStuckView, toWaitView } from '../../views/wait-view';
+import type { RowState, SpaceRow } from './contract';
 
 /** `page` must have been read as the viewer. `earlier` is the newest approved approval that this one has replaced. */
 type Facts = { readonly page: ListedPage; readonly earlier?: Approval; readonly at: Instant };
@@ -17,8 +17,7 @@ type Facts = { readonly page: ListedPage; readonly earlier?: Approval; readonly 
  * A row of a space's Approvals page. Undefined if the approval has none, for example because a newer one replaced it.
  */
 export function toSpaceRow(approval: Approval, facts: Facts): SpaceRow | undefined {
-  const stage = rankedStageOf(approval);
-  if (stage === undefined) return undefined;
+  if (rankedStageOf(approval) === undefined) return undefined;
   const { page, earlier } = facts;
   const { id, definition, status } = approval;
   // An open renewal has the row, but the approval that it renews gives the state.
@@ -26,20 +25,17 @@ export function toSpaceRow(approval: Approval, facts: Facts): SpaceRow | undefin
   const { version: coveredVersion = page.version } =
     deciding.status === 'pending' ? deciding.basis : closingContent(deciding);
   const isEdited = page.version > coveredVersion && !hasApprovedText(deciding, page.version);
-  const state = stateOf(deciding, stage, isEdited, facts.at);
+  const shown = rowStateOf(deciding, isEdited, facts.at);
   return {
     approvalId: id,
     page: { id: page.id, title: page.title, url: page.url },
     definition: { id: definition.id, name: definition.name },
-    state,
-    isPassedByVote: isPassedByVote(deciding) || undefined,
-    isByRule: deciding.byRule,
+    ...shown,
     edit: isEdited ? { by: page.editedBy, at: page.editedAt } : undefined,
     ...(status === 'pending' && openProgressOf(approval)),
     ended: endOf(approval),
     ...approvedSummaryOf(status === 'approved' ? approval : earlier, page),
-    finalAt: approval.status === 'approved' && !approval.settled ? approval.finalAt : undefined,
-    validUntil: validUntilOf(deciding, state),
+    validUntil: validUntilOf(deciding, shown.state),
   };
 }
 
@@ -54,15 +50,10 @@ function hasApprovedText(approval: Approval, version: number): boolean {
   return unchangedIn === version && isClosingText(approval, { digest, version });
 }
 
-function stateOf(approval: Approval, stage: RankedStage, isEdited: boolean, at: Instant): SpaceRow['state'] {
-  if (approval.status === 'pending')
-    return stage === 'waiting' && waitStateOf(approval).holdUp === 'returned' ? 'returned' : stage;
-  if (stage !== 'approved') return stage;
-  // No newer approval has replaced this one, so its verdict needs no other approval of the series.
-  const { state } = verdictOf([approval], at);
-  if (state === 'lapsed' || state === 'provisional') return state;
-  // A row also reads as edited if some of its approvers decided on an earlier text.
-  return isEdited || hasEarlierDecisions(approval) ? 'edited' : 'approved';
+function rowStateOf(approval: Approval, isEdited: boolean, at: Instant): RowState {
+  if (approval.status === 'pending') return { state: openRowStateOf(approval) };
+  // A row also reads as changed if some of its approvers decided on an earlier text.
+  return decidingStateOf(approval, at, isEdited || hasEarlierDecisions(approval));
 }
 
 function openProgressOf(approval: PendingApproval): Pick<SpaceRow, 'open' | 'stuck'> {
@@ -81,7 +72,10 @@ function approvedSummaryOf(
   page: ListedPage,
 ): Pick<SpaceRow, 'approved' | 'approvedUnnumbered'> {
   if (approval?.status !== 'approved' || isDeleted(approval)) return {};
-  const signed = { by: decidersOf(approval, ['approve', 'vote']), at: approval.closedAt, isByRule: approval.byRule };
+  const signed = {
+    by: approval.byRule ? 'rule' : decidersOf(approval, ['approve', 'vote']),
+    at: approval.closedAt,
+  } as const;
   const approved = approvedVersionOf(approval);
   if (approved === undefined) return { approvedUnnumbered: signed };
   return {

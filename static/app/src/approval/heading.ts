@@ -1,9 +1,11 @@
 import type { ApprovalView, DecisionView, StepView } from '../../../../src/app/contract';
+import { CLOSED_STATES, type ClosedState } from '../../../../src/base/shared/text/closed-states';
 import { approvalTexts, stepTexts } from '../texts/approval';
 import { headingTexts as texts } from '../texts/heading';
-import { formatDate, formatDeadline, formatInstant, formatTime, isToday, momentText } from '../ui/dates';
+import { formatDate, formatDeadline, formatTime, isToday, momentText } from '../ui/dates';
 import type { Fact } from '../ui/facts';
 import type { Badge } from '../ui/tone';
+import { atOrOn, closedBadge } from './closed';
 import { textOf } from './history-text';
 
 type SignedDecision = DecisionView & { by: string };
@@ -33,31 +35,23 @@ export function headingOf(approval: ApprovalView, reader: HeadingReader, { isEar
 }
 
 function earlierHeading(approval: ApprovalView, reader: HeadingReader): Heading {
-  if (approval.state !== 'approved' || approval.setAside === 'overruled')
+  const { state, closed } = approval;
+  if (closed === undefined || state !== 'approved' || closed.state === 'overruled')
     return { ...currentHeading(approval, reader), tone: 'quiet' };
-  const label = passedTexts(approval).wasApproved(approval.approvedVersion?.version);
-  return { tone: 'quiet', label, facts: [byRuleText(approval, reader), requestFact(approval, reader)] };
+  return closedHeading(approval, { ...closed, state: 'replaced' }, reader);
 }
 
 function currentHeading(approval: ApprovalView, reader: HeadingReader): Heading {
-  const { state, setAside, closedAt, renewsAt } = approval;
-  const facts = [versionFact(approval), closedAt !== undefined && capitalize(momentText(closedAt))];
+  const { closed, wait, renewsAt } = approval;
   if (renewsAt !== undefined) return renewalHeading(approval, renewsAt, reader);
   // After a rejection and another edit, the next step is with the approval that the rejection overruled.
-  const isEditedAgain = approval.outdated && whoHasTo('replace-outdated', approval).length > 0;
-  if (setAside === 'overruled' && !isEditedAgain) return { tone: 'bad', label: approvalTexts.states.overruled, facts };
-  switch (state) {
-    case 'pending':
-      return openHeading(approval, reader);
-    case 'approved':
-      return approvedHeading(approval, reader);
-    case 'rejected':
-      return { tone: 'bad', ...objectionsOf(approval, 'rejected', reader), facts: [...facts, undoFact(approval)] };
-    case 'expired':
-      return { tone: 'warning', label: texts.expired, facts: [...facts, requestFact(approval, reader)] };
-    case 'cancelled':
-      return { tone: 'quiet', label: approvalTexts.states.cancelled, facts: [...facts, requestFact(approval, reader)] };
+  const isEditedAgain = whoHasTo('replace-outdated', approval).length > 0;
+  if (closed === undefined) {
+    if (!wait?.isOverruled || isEditedAgain) return openHeading(approval, reader);
+    return { tone: CLOSED_STATES.overruled.tone, label: texts.overruled, facts: [versionFact(approval)] };
   }
+  const state = closed.state === 'overruled' && isEditedAgain ? 'outdated' : closed.state;
+  return closedHeading(approval, { ...closed, state }, reader);
 }
 
 /** A renewal is late while it waits for the site's share of the quota. */
@@ -144,6 +138,7 @@ function returnedHeading(approval: ApprovalView, reader: HeadingReader, awaited:
 }
 
 const OBJECTIONS = { rejected: 'reject', returned: 'request-changes' } as const;
+const PLAIN_LABELS = { rejected: CLOSED_STATES.rejected.label, returned: approvalTexts.holdUps.returned };
 
 /** A vote or a deadline can reject, with or without anyone's rejection. */
 function objectionsOf(
@@ -153,62 +148,71 @@ function objectionsOf(
 ): Pick<Heading, 'label' | 'named' | 'objections'> {
   const stopped = steps.filter((step) => step.state === state && step.closedBy === undefined);
   const objections = decisionsIn(stopped, OBJECTIONS[state]);
-  if (objections.length === 0) return { label: approvalTexts.states[state] };
+  if (objections.length === 0) return { label: PLAIN_LABELS[state] };
   const named = objections.map(({ by }) => by);
   return { label: texts[state](subjectOf(named, reader)), named, objections };
 }
 
-const passedTexts = ({ isPassedByVote }: ApprovalView) => (isPassedByVote ? texts.vote : texts);
-
-function approvedHeading(approval: ApprovalView, reader: HeadingReader): Heading {
-  const { validUntil } = approval;
+/** A card has room for a longer label than a list. */
+function closedHeading(approval: ApprovalView, closed: ClosedState, reader: HeadingReader): Heading {
+  const { closedAt, validUntil } = approval;
+  const badge = closedBadge(closed);
+  const passed = closed.by === 'vote' ? texts.vote : texts;
   const version = approval.approvedVersion?.version;
-  const until = validUntil === undefined ? undefined : formatDate(validUntil);
+  const facts = [versionFact(approval), closedAt !== undefined && capitalize(momentText(closedAt))];
+  switch (closed.state) {
+    case 'approved':
+    case 'changed':
+    case 'provisional':
+      return unreadableHeading(approval, reader) ?? countingHeading(approval, closed, reader);
+    case 'replaced': {
+      const label = version === undefined ? badge.label : passed.wasApproved(version);
+      return { ...badge, label, facts: [byRuleText(approval, reader), requestFact(approval, reader)] };
+    }
+    case 'outdated':
+      return {
+        ...badge,
+        label: passed.outdated(version),
+        facts: [approversFact(approval, reader)],
+        isAboutChange: true,
+      };
+    case 'lapsed': {
+      const validity = validUntil !== undefined && approvalTexts.wasValidUntil(formatDate(validUntil));
+      return { ...badge, label: texts.lapsed, facts: [versionFact(approval), validity] };
+    }
+    case 'overruled':
+      return { ...badge, label: texts.overruled, facts };
+    case 'rejected':
+      return { ...badge, ...objectionsOf(approval, 'rejected', reader), facts: [...facts, undoFact(approval, closed)] };
+    case 'expired':
+    case 'cancelled':
+      return { ...badge, facts: [...facts, requestFact(approval, reader)] };
+  }
+}
 
-  // Baton records a lapse a few minutes after it.
-  if (approval.lapsed || (validUntil !== undefined && validUntil <= Date.now())) {
-    const facts = [versionFact(approval), until && approvalTexts.wasValidUntil(until)];
-    return { tone: 'warning', label: texts.lapsed, facts };
-  }
-  if (approval.outdated) {
-    const facts = [approversFact(approval, reader)];
-    return { tone: 'warning', label: passedTexts(approval).outdated(version), facts, isAboutChange: true };
-  }
-  if (approval.unreadable !== undefined) {
-    const facts = [approversFact(approval, reader, version)];
-    const isPage = version !== undefined || approval.isPage === true;
-    return { tone: 'warning', label: texts.unreadable(isPage), facts, isAboutChange: true };
-  }
-  return approval.setAside === 'replaced' ? earlierHeading(approval, reader) : countingHeading(approval, reader);
+function unreadableHeading(approval: ApprovalView, reader: HeadingReader): Heading | undefined {
+  if (approval.unreadable === undefined) return undefined;
+  const version = approval.approvedVersion?.version;
+  const label = texts.unreadable(version !== undefined || approval.isPage === true);
+  return { tone: 'warning', label, facts: [approversFact(approval, reader, version)], isAboutChange: true };
 }
 
 /** For an approval that counts, or will once it is final. */
-function countingHeading(approval: ApprovalView, reader: HeadingReader): Heading {
-  const { final, validUntil } = approval;
+function countingHeading(approval: ApprovalView, closed: ClosedState, reader: HeadingReader): Heading {
+  const { validUntil, approvedVersion } = approval;
+  const badge = closedBadge(closed);
   const request = requestFact(approval, reader);
   const validity = validUntil !== undefined && approvalTexts.validUntil(formatDate(validUntil));
   const winners = winnerFacts(approval);
-  if (final !== undefined)
-    return {
-      tone: 'waiting',
-      label: passedTexts(approval).provisional(atOrOn(final.at)),
-      facts: [...winners, versionFact(approval), request],
-    };
-  if (approval.hasChanged) {
-    const facts = [...winners, versionFact(approval), request, validity];
-    return { tone: 'warning', label: passedTexts(approval).edited, facts };
-  }
+  const facts = [...winners, versionFact(approval), request];
+  if (closed.state === 'provisional') return { ...badge, facts };
+  if (closed.state === 'changed') return { ...badge, facts: [...facts, validity] };
   if (approval.isBesideDefinition)
     return { tone: 'quiet', label: texts.approvedDirectly, facts: [versionFact(approval), request] };
-  if (approval.hasOpenRenewal) {
-    const label = texts.renewing(approval.byRule ? texts.byRule : passedTexts(approval).approved());
-    return { tone: 'good', label, facts: [...winners, versionFact(approval), request, validity] };
-  }
-  return {
-    tone: 'good',
-    label: byRuleText(approval, reader) ?? passedTexts(approval).approved(approval.approvedVersion?.version),
-    facts: [...winners, request, validity],
-  };
+  if (approval.hasOpenRenewal) return { ...badge, label: texts.renewing(badge.label), facts: [...facts, validity] };
+  const withVersion = approvedVersion && (closed.by === 'vote' ? texts.vote : texts).approved(approvedVersion.version);
+  const label = byRuleText(approval, reader) ?? withVersion ?? badge.label;
+  return { ...badge, label, facts: [...winners, request, validity] };
 }
 
 /** A delegate's decision bears the delegate's name. */
@@ -248,8 +252,9 @@ function approversFact(approval: ApprovalView, reader: HeadingReader, version?: 
   return texts.approvedBy(subjectOf(people, reader), when, version);
 }
 
-const undoFact = ({ final, may }: ApprovalView): Fact =>
-  final && (may.withdraw === undefined ? approvalTexts.final : approvalTexts.undoUntil)(formatTime(final.at));
+const undoFact = ({ may }: ApprovalView, { finalAt }: ClosedState): Fact =>
+  finalAt !== undefined &&
+  (may.withdraw === undefined ? approvalTexts.final : approvalTexts.undoUntil)(formatTime(finalAt));
 
 /** The viewer comes first, as "you". */
 function namesOf(people: readonly string[], { viewer, nameOf }: HeadingReader, conjunction?: 'and' | 'or'): string {
@@ -262,5 +267,3 @@ const subjectOf = (people: readonly string[], reader: HeadingReader): string =>
   people.includes(reader.viewer) ? capitalize(namesOf(people, reader)) : namesOf(people, reader);
 
 const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-
-const atOrOn = (at: number): string => (isToday(at) ? texts.at(formatTime(at)) : texts.on(formatInstant(at)));

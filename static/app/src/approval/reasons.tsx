@@ -58,8 +58,8 @@ export function Reasons(props: Props & { heading: Heading; people: PeopleNames }
 
 /** Why the approval doesn't go on by itself, and what to do about it. */
 export function Obstacles({ approval }: Pick<Props, 'approval'>): ReactNode {
-  const { unreadable, notRenewed, paused, state, outdated, may } = approval;
-  const onHold = state === 'pending' && outdated && !may.restart && texts.onHold;
+  const { unreadable, notRenewed, paused, wait, may } = approval;
+  const onHold = wait?.isOutdated && !may.restart && texts.onHold;
   return [unreadable, notRenewed, paused, onHold].map(
     (text) =>
       text && (

@@ -1,7 +1,7 @@
 import type { AcceptedWork, ListedApproval } from '../../../../src/app/contract';
+import { closedBadge } from '../approval/closed';
 import { dueText } from '../approval/steps';
 import { causeText, holdUpBadge, peopleInWait } from '../approval/wait';
-import { passedLabel } from '../lists/passed-label';
 import { approvalTexts } from '../texts/approval';
 import { headingTexts } from '../texts/heading';
 import { inboxTexts as texts } from '../texts/inbox';
@@ -16,21 +16,9 @@ type NameOf = (id: string) => string;
 
 const MAX_NAMES = 3;
 
-const TONES = {
-  pending: 'waiting',
-  approved: 'good',
-  rejected: 'bad',
-  expired: 'warning',
-  cancelled: 'quiet',
-} as const;
-
 function badgeOf(progress: NonNullable<ListedApproval['progress']>): Badge {
-  const { state, outdated, hasChanged, lapsed, isPassedByVote } = progress;
-  if (lapsed) return { tone: 'warning', label: approvalTexts.states.lapsed };
-  if (outdated && state === 'approved') return { tone: 'warning', label: approvalTexts.states.outdated };
-  if (hasChanged && state === 'approved')
-    return { tone: 'warning', label: (isPassedByVote ? headingTexts.vote : headingTexts).edited };
-  return holdUpBadge(progress) ?? { tone: TONES[state], label: passedLabel(progress) ?? approvalTexts.states[state] };
+  if (progress.closed !== undefined) return closedBadge(progress.closed);
+  return holdUpBadge(progress) ?? { tone: 'waiting', label: headingTexts.waiting };
 }
 
 export const peopleIn = ({ requester, decision, progress }: ListedApproval): readonly (string | undefined)[] => [

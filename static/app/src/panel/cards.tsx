@@ -60,7 +60,7 @@ export function Cards({ view, assignment, names, viewer }: Props): ReactElement 
 
   const start = startActionOf(view, onStart);
   // Beside Request again, a second button would seem to do the same.
-  const outdated = cards.find((each) => each.outdated && !isEarlier(each, listed) && canRequestAgain(each));
+  const outdated = cards.find((each) => isOutdated(each) && !isEarlier(each, listed) && canRequestAgain(each));
 
   const toCard = (approval: ApprovalView): ReactElement => (
     <ApprovalCard
@@ -173,3 +173,7 @@ function useFocusOnceShown(): (id: string | undefined) => void {
   });
   return setId;
 }
+
+/** An overruled approval, or a request about an edit that has failed, shows that only by its turn. */
+const isOutdated = ({ closed, wait, turns }: ApprovalView): boolean =>
+  closed?.state === 'outdated' || wait?.isOutdated === true || turns.some(({ task }) => task === 'replace-outdated');

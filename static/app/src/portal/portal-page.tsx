@@ -4,32 +4,24 @@ import { type ReactElement, type ReactNode, useState } from 'react';
 import type { PortalStatus } from '../../../../src/app/contract';
 import { askPortal, replaceAnswer } from '../api';
 import { portalTexts as texts } from '../texts/portal';
+import { type Entry, type EntryBadge, entryBadgeOf, WAITING } from './entry-badge';
 import styles from './portal.module.css';
 import { type Asks, ReplyForm } from './reply-form';
 
-type Entry = PortalStatus['approvals'][number];
-
 const STATUS = ['portal/status'];
 
-const WAITING_FOR_TEAM = <Lozenge appearance="moved">{texts.waitingForTeam}</Lozenge>;
-const LOZENGES: Record<Entry['state'], ReactElement> = {
-  pending: <Lozenge appearance="inprogress">{texts.waiting}</Lozenge>,
-  provisional: <Lozenge appearance="inprogress">{texts.waiting}</Lozenge>,
-  approved: <Lozenge appearance="success">{texts.approved}</Lozenge>,
-  rejected: <Lozenge appearance="removed">{texts.rejected}</Lozenge>,
-  outdated: WAITING_FOR_TEAM,
-  lapsed: WAITING_FOR_TEAM,
-  expired: <Lozenge appearance="default">{texts.closed}</Lozenge>,
-  cancelled: <Lozenge appearance="default">{texts.closed}</Lozenge>,
-};
+const APPEARANCES = {
+  good: 'success',
+  bad: 'removed',
+  warning: 'moved',
+  waiting: 'inprogress',
+  quiet: 'default',
+  'own-turn': 'new',
+} as const;
 
-function lozengeOf({ state, isStuck, isRequestClosed, isPassedByVote, isByRule, asks }: Entry): ReactElement {
-  if (isRequestClosed) return <Lozenge>{texts.requestClosed}</Lozenge>;
-  if (state === 'approved' && isByRule) return <Lozenge appearance="success">{texts.approvedByRule}</Lozenge>;
-  if (state === 'approved' && isPassedByVote) return <Lozenge>{texts.voteClosed}</Lozenge>;
-  if (asks !== undefined) return <Lozenge appearance="new">{texts.waitingForYou}</Lozenge>;
-  return isStuck ? WAITING_FOR_TEAM : LOZENGES[state];
-}
+const toLozenge = ({ tone, label }: EntryBadge): ReactElement => (
+  <Lozenge appearance={APPEARANCES[tone]}>{label}</Lozenge>
+);
 
 /**
  * Loads once, because each view costs REST points. Most requests have no approval, so it draws nothing while it loads.
@@ -51,7 +43,7 @@ export function PortalPage(): ReactNode {
       {isStartWaiting ? (
         <li className={`card ${styles.row}`}>
           {texts.startWaits}
-          {LOZENGES.pending}
+          {toLozenge(WAITING)}
         </li>
       ) : null}
       {approvals.map((entry) => (
@@ -76,7 +68,7 @@ function Row({ entry }: { entry: Entry }): ReactElement {
   return (
     <li className={`card ${styles.row}`}>
       <strong>{name}</strong>
-      {lozengeOf(entry)}
+      {toLozenge(entryBadgeOf(entry))}
       {sent && (
         <p key={`sent-${sent.id}`} ref={takeFocus} className={styles.reply} role="status" tabIndex={-1}>
           {texts[sent.type].sent}

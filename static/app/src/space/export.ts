@@ -34,10 +34,10 @@ function cellsOf(row: SpaceRow, people: PeopleNames, siteUrl: string): readonly 
     page.title,
     definition.name,
     // With `finalAt`, the label would have a local time.
-    badgeOf({ ...row, finalAt: undefined }, people).label,
+    badgeOf(row.by === undefined ? row : { ...row, finalAt: undefined }, people).label,
     causeOf(row, people),
     String(approved?.version ?? ''),
-    signed?.isByRule ? headingTexts.rule : (signed?.by.map(people.nameOf).join(', ') ?? ''),
+    signed?.by === 'rule' ? headingTexts.rule : (signed?.by.map(people.nameOf).join(', ') ?? ''),
     csvTime(signed?.at),
     validUntil === 'never' ? texts.noEndDate : csvTime(validUntil),
     new URL(page.url, siteUrl).href,

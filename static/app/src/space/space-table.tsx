@@ -1,10 +1,10 @@
 import type { ReactElement, ReactNode } from 'react';
 import type { SpaceRow } from '../../../../src/app/contract';
 import { DAY_MS } from '../../../../src/base/shared/durations';
+import { CLOSED_STATES, PASSED_LABELS } from '../../../../src/base/shared/text/closed-states';
 import { openTab } from '../api';
 import { joined, namesOf } from '../lists/names';
 import { type PeopleNames, usePeople } from '../people/people';
-import { headingTexts } from '../texts/heading';
 import { spaceTexts as texts } from '../texts/space';
 import { formatDate } from '../ui/dates';
 import { dateFormat } from '../ui/locale';
@@ -18,8 +18,6 @@ import styles from './space.module.css';
 
 type Props = { rows: readonly SpaceRow[]; onRequested: () => void };
 
-/** States in which no approval covers the current text. */
-const NEEDS_REQUEST: readonly SpaceRow['state'][] = ['outdated', 'edited', 'lapsed', 'rejected', 'expired'];
 const SOON_DAYS = 30;
 
 const formatWithYear = dateFormat({ dateStyle: 'medium' });
@@ -73,7 +71,7 @@ function VersionCell({ row, people }: { row: SpaceRow; people: PeopleNames }): R
     <>
       {approved ? <OutsideLink label={texts.version(approved.version)} url={approved.url} /> : texts.unknownVersion}
       <p className="subtle">
-        {joined(signed.isByRule ? headingTexts.byRule : namesOf(signed.by, people), formatDate(signed.at))}
+        {joined(signed.by === 'rule' ? PASSED_LABELS.rule : namesOf(signed.by, people), formatDate(signed.at))}
       </p>
     </>
   );
@@ -91,18 +89,16 @@ function DateCell({ row: { validUntil } }: { row: SpaceRow }): ReactNode {
   );
 }
 
-function Actions({
-  row: { page, definition, state, open, approved },
-  onRequested,
-}: {
-  row: SpaceRow;
-  onRequested: () => void;
-}): ReactElement {
-  const needsRequest = open === undefined && NEEDS_REQUEST.includes(state);
+/** Whether no approval covers the current text, and none is on its way. */
+const needsRequest = (row: SpaceRow): boolean =>
+  row.open === undefined && row.by !== undefined && ['warning', 'bad'].includes(CLOSED_STATES[row.state].tone);
+
+function Actions({ row, onRequested }: { row: SpaceRow; onRequested: () => void }): ReactElement {
+  const { page, definition, approved } = row;
   const changesUrl = approved?.changesUrl;
   return (
     <div className={styles.actions}>
-      {needsRequest ? <RequestButton page={page} definitionId={definition.id} onRequested={onRequested} /> : null}
+      {needsRequest(row) ? <RequestButton page={page} definitionId={definition.id} onRequested={onRequested} /> : null}
       <Menu
         name={page.title}
         items={[

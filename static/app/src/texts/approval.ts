@@ -4,17 +4,6 @@ import { plural } from './plural';
 
 export const approvalTexts = {
   trialOver: 'The test is over. See its result under Get started.',
-  states: {
-    pending: 'Waiting for approval',
-    approved: 'Approved',
-    rejected: 'Rejected',
-    expired: 'Expired undecided',
-    cancelled: 'Cancelled',
-    returned: 'Changes requested',
-    outdated: 'Outdated',
-    lapsed: 'No longer valid',
-    overruled: 'Overruled by a rejection',
-  },
   holdUps: {
     'on-hold': 'On hold',
     stuck: 'Stuck',

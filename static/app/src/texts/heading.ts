@@ -24,33 +24,27 @@ export const headingTexts = {
   changedSinceRequest: 'Outdated: changed since approval was requested',
   returned: (names: string) => `${names} requested changes`,
   rejected: (names: string) => `${names} rejected it`,
-  expired: 'Expired undecided',
 
-  approved: (version?: number) => (version === undefined ? 'Approved' : `Version ${version} is approved`),
-  wasApproved: (version?: number) => (version === undefined ? 'Approved earlier' : `Version ${version} was approved`),
-  provisional: (when: string) => `Approved, final ${when}`,
+  approved: (version: number) => `Version ${version} is approved`,
+  wasApproved: (version: number) => `Version ${version} was approved`,
   outdated: (version?: number) => `Outdated: changed since ${versionOrIt(version)} was approved`,
-  edited: 'Approved, changed since',
-  /** In place of those five, if votes alone passed the approval. */
+  /** In place of those three, if votes alone passed the approval. */
   vote: {
-    approved: (version?: number) => (version === undefined ? 'Vote closed' : `Vote closed on version ${version}`),
-    wasApproved: (version?: number) => (version === undefined ? 'Earlier vote' : `Earlier vote on version ${version}`),
-    provisional: (when: string) => `Vote closed, final ${when}`,
+    approved: (version: number) => `Vote closed on version ${version}`,
+    wasApproved: (version: number) => `Earlier vote on version ${version}`,
     outdated: (version?: number) =>
       `Outdated: changed since the vote${version === undefined ? '' : ` on version ${version}`}`,
-    notFinal: 'Vote closed, not final yet',
-    edited: 'Vote closed, changed since',
   },
+  final: (approved: string, when: string) => `${approved}, final ${when}`,
   approvedDirectly: 'Approved (direct request)',
   renewing: (approved: string) => `${approved}, renewal open`,
   renewal: (progress: string) => `Renewal: ${progress}`,
-  byRule: 'Approved by rule',
-  byRuleEdited: 'Approved by rule, changed since',
   /** In a column that otherwise names the people who decided. */
   rule: 'Rule',
   renews: (when: string) => `Outdated: the change goes to the approvers ${when}`,
   renewsSoon: 'Outdated: the change goes to the approvers soon',
   lapsed: 'The approval is no longer valid',
+  overruled: 'Overruled by a rejection',
 
   won: (option: string) => `“${option}” won`,
   youAsked: (when: string) => `You asked ${when}`,

@@ -46,7 +46,7 @@ it.each<[string, Approval, object]>([
   [
     'an edit that is only reported',
     { ...played([userStep([ADA])], decision(ADA)).next, changed: CHANGED },
-    { state: 'approved', change: 'The description changed' },
+    { state: 'changed', change: 'The description changed' },
   ],
   ['a validity that has just ended', closedApproval({ validUntil: START }), { state: 'lapsed' }],
   [

@@ -103,7 +103,7 @@ it('doesn’t show edited text as Approved, or credit it to an approver who didn
 
   const row = toSpaceRow({ ...both, steps }, { page: { ...PAGE, version: 2 }, at: START });
 
-  expect(row).toMatchObject({ state: 'edited', approved: { version: 2, by: [BEN] } });
+  expect(row).toMatchObject({ state: 'changed', approved: { version: 2, by: [BEN] } });
 });
 
 it('ranks outdated, lapsed, stuck, overdue, waiting, and approved in that order', () => {

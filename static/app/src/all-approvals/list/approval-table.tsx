@@ -43,7 +43,7 @@ export function ApprovalTable({ choices, open, list: { rows, mayReplace }, peopl
     isClosed
       ? {
           title: titles.decidedBy,
-          cell: (row) => (row.isByRule ? headingTexts.rule : <DecidersCell row={row} people={people} />),
+          cell: (row) => (row.by === 'rule' ? headingTexts.rule : <DecidersCell row={row} people={people} />),
         }
       : { title: titles.waitingFor, cell: (row) => <WaitingCell row={row} people={people} /> },
     timeColumn(choices, open),

@@ -1,4 +1,5 @@
 import type { ApprovalRow } from '../../../../../src/app/contract';
+import { closedLabelOf } from '../../../../../src/base/shared/text/closed-states';
 import { csvTime } from '../../../../../src/base/shared/text/csv';
 import type { PeopleNames } from '../../people/people';
 import { headingTexts } from '../../texts/heading';
@@ -15,15 +16,15 @@ export function cellsOf(row: ApprovalRow, people: Pick<PeopleNames, 'nameOf'>, s
     row.space.replace(/^\w+:/, ''),
     row.definition.name,
     people.nameOf(row.requester),
-    // With `finalAt`, the label would have a local time.
-    stateOf({ ...row, finalAt: undefined }).label,
+    // A closed row's badge can have a local time.
+    row.by === undefined ? stateOf(row).label : closedLabelOf(row),
     detailsOf(row, people, ({ dueAt }) => `${csvTime(dueAt)} UTC`),
     open?.steps.map(({ name }) => name).join(', ') ?? '',
     named(open?.waitingFor),
     csvTime(row.startedAt),
     csvTime(open?.dueAt),
     csvTime(closed?.at),
-    row.isByRule ? headingTexts.rule : named(closed?.by),
+    row.by === 'rule' ? headingTexts.rule : named(closed?.by),
     csvTime(closed?.validUntil),
     new URL(subject.url, siteUrl).href,
     row.approvalId,
@@ -33,6 +34,6 @@ export function cellsOf(row: ApprovalRow, people: Pick<PeopleNames, 'nameOf'>, s
     String(evidence?.pageVersion ?? ''),
     deciderLines(row, people).join('\n'),
     voteLines(row, people).join('\n'),
-    csvTime(row.finalAt),
+    csvTime(row.state === 'provisional' ? row.finalAt : undefined),
   ];
 }

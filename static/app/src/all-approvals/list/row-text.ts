@@ -1,31 +1,14 @@
 import type { ApprovalRow, OpenProgress } from '../../../../../src/app/contract';
+import { closedBadge } from '../../approval/closed';
 import { peopleIn as peopleInText } from '../../approval/history-text';
 import { causeText, holdUpBadge, peopleInWait } from '../../approval/wait';
 import { joined } from '../../lists/names';
-import { passedLabel } from '../../lists/passed-label';
 import type { PeopleNames } from '../../people/people';
 import { allApprovalsTexts as texts } from '../../texts/all-approvals';
 import { approvalTexts } from '../../texts/approval';
 import { formatDate, formatDeadline } from '../../ui/dates';
-import type { Badge, Tone } from '../../ui/tone';
+import type { Badge } from '../../ui/tone';
 import { voteLines } from './evidence-text';
-
-const TONES: Record<ApprovalRow['state'], Tone> = {
-  stuck: 'bad',
-  overdue: 'warning',
-  waiting: 'waiting',
-  returned: 'warning',
-  'pending-outdated': 'warning',
-  outdated: 'warning',
-  approved: 'good',
-  provisional: 'waiting',
-  replaced: 'quiet',
-  overruled: 'bad',
-  lapsed: 'bad',
-  rejected: 'bad',
-  expired: 'bad',
-  cancelled: 'quiet',
-};
 
 export const peopleIn = ({ requester, open, stuck, closed, reassign, evidence }: ApprovalRow): readonly string[] => [
   requester,
@@ -43,20 +26,13 @@ export function taskOf({ task, steps, stepCount }: OpenProgress): string {
   return stepCount > 1 ? joined(...steps.map(({ index, name }) => texts.stepName(index, name))) : '';
 }
 
-/** Shows a warning instead of plain "approved" if the approval still counts but no one approved the current content. */
-export const stateOf = ({ state, open, change, finalAt, isPassedByVote, isByRule }: ApprovalRow): Badge =>
-  state === 'approved' && change !== undefined
-    ? { tone: 'warning', label: passedLabel({ state: 'edited', isPassedByVote, isByRule }) ?? texts.edited }
-    : (holdUpBadge(open) ?? {
-        tone: TONES[state],
-        label: passedLabel({ state, finalAt, isPassedByVote, isByRule }) ?? texts.states[state],
-      });
+export const stateOf = (row: ApprovalRow): Badge =>
+  row.by === undefined ? (holdUpBadge(row.open) ?? { tone: 'waiting', label: texts.waiting }) : closedBadge(row);
 
 /** Shows the state, or the due date if that is more informative. */
 export function badgeOf(row: ApprovalRow, now: number): Badge {
-  const { state, open } = row;
-  const { holdUp, dueAt, dueOn, overdueSince } = open ?? {};
-  const tone = TONES[state];
+  const { holdUp, dueAt, dueOn, overdueSince } = row.open ?? {};
+  const { tone } = stateOf(row);
   if (holdUp === 'overdue' && overdueSince !== undefined)
     return { tone, label: texts.overdueSince(formatDeadline({ dueAt: overdueSince, dueOn })) };
   if (holdUp !== 'waiting') return stateOf(row);
@@ -89,29 +65,13 @@ function causeOf(
   { state, open, change, closed }: ApprovalRow,
   people: Pick<PeopleNames, 'nameOf'>,
 ): string | undefined {
+  if (state === 'stuck') return approvalTexts.sentence(causeText(open, people) ?? '');
+  if (state === 'overruled') return texts.overruled;
+  if (state === 'expired') return texts.noDecision;
+  if (closed?.isReplaced) return texts.replaced;
+  if (state === 'outdated' || state === 'pending-outdated') return change;
   const validUntil = closed?.validUntil === undefined ? undefined : formatDate(closed.validUntil);
-  switch (state) {
-    case 'stuck':
-      return approvalTexts.sentence(causeText(open, people) ?? '');
-    case 'approved':
-      return joined(change, validUntil && texts.validUntil(validUntil));
-    case 'lapsed':
-      return validUntil && texts.wasValidUntil(validUntil);
-    case 'replaced':
-      return texts.replaced;
-    case 'overruled':
-      return texts.overruled;
-    case 'expired':
-      return texts.noDecision;
-    case 'pending-outdated':
-    case 'outdated':
-      return change;
-    case 'waiting':
-    case 'overdue':
-    case 'returned':
-    case 'provisional':
-    case 'rejected':
-    case 'cancelled':
-      return undefined;
-  }
+  if (state === 'lapsed') return validUntil && texts.wasValidUntil(validUntil);
+  const counts = state === 'approved' || state === 'changed';
+  return counts ? joined(change, validUntil && texts.validUntil(validUntil)) : undefined;
 }

@@ -1,14 +1,14 @@
 import type { ApprovalRow, HiddenApprovalRow } from '../../../../../src/app/contract';
+import { closedLabelOf } from '../../../../../src/base/shared/text/closed-states';
 import { csvTime } from '../../../../../src/base/shared/text/csv';
 import { type Exported, type ExportProgress, joinWarnings, saveCsv } from '../../lists/export';
-import { passedLabel } from '../../lists/passed-label';
 import { allApprovalsTexts } from '../../texts/all-approvals';
 import { formatDate } from '../../ui/dates';
 import { toDay } from '../../ui/days';
 import type { ListScope } from '../address';
 import { createRowSource } from '../list/export';
 
-const { period: texts, csv, states } = allApprovalsTexts;
+const { period: texts, csv } = allApprovalsTexts;
 
 /** Both ends are inclusive. */
 export type Period = { from: number; to: number };
@@ -68,13 +68,10 @@ export function exportPeriod(
 }
 
 function hiddenCellsOf(row: HiddenApprovalRow): readonly string[] {
-  const { approvalId, definition, outcome, isPassedByVote, isByRule, startedAt, closedAt } = row;
+  const { approvalId, definition, outcome, startedAt, closedAt } = row;
   const cells: Partial<Record<(typeof csv.columns)[number], string>> = {
     Definition: definition.name,
-    State:
-      outcome === undefined
-        ? texts.open
-        : (passedLabel({ state: outcome, isPassedByVote, isByRule }) ?? states[outcome]),
+    State: outcome === undefined ? texts.open : closedLabelOf(outcome),
     Details: texts.hiddenDetails,
     'Started at (UTC)': csvTime(startedAt),
     'Closed at (UTC)': csvTime(closedAt),
