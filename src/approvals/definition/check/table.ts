@@ -1,5 +1,6 @@
 import { checkEach, type DefinitionFaults, faultIf } from '../../../base/shared/faults';
 import { textKey } from '../../../base/shared/names';
+import { kindOf } from '../../../base/shared/steps/source-kinds';
 import { mayCarryTable, NO_TABLE_FACT } from '../../../base/shared/steps/table-facts';
 import { checkValues } from '../../../site/subjects/conditions/check-condition';
 import { idsNamedBy } from '../../../site/subjects/core/condition';
@@ -20,7 +21,7 @@ export function checkTable(field: string, table: ApproverTable): DefinitionFault
     ...checkEach(`${field}.rows`, rows, (path, { values, asks }) => [
       ...checkValues(`${path}.values`, values),
       ...faultIf(
-        fact === SPACE_FACT.page && asks.type === 'role',
+        fact === SPACE_FACT.page && kindOf(asks).onlyOn === 'work-item',
         `${path}.asks`,
         'must not be a role: a Confluence space has no Jira roles',
       ),

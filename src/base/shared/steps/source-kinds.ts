@@ -54,7 +54,7 @@ const named = (facts: Pick<SourceKind, 'isOnePerson' | 'followsField' | 'follows
 const relatedToRequester = (relation: string) =>
   ({ ...NO_FACTS, found: 'named', needsSubject: true, isOnePerson: true, followsRequester: true, relation }) as const;
 
-export const SOURCE_KINDS = {
+const SOURCE_KINDS = {
   user: listed({ isChosen: false, isExternal: false }),
   group: members({ followsSpace: false, isCostly: false, onlyOn: undefined }),
   field: named({ isOnePerson: false, followsField: true, followsOwner: false, onlyOn: 'work-item' }),
