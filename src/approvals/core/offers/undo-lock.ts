@@ -1,9 +1,10 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
+import { kindOf } from '../../../base/shared/steps/source-kinds';
 import { checkWithdrawal } from '../commands/checks';
 import type { StaffCommand } from '../fresh';
 import type { Approval, Approver, Step } from '../model';
 import { dependsOnLookup, withDecisionLock } from '../steps/merge-approvers';
-import { areApproversHidden, deciderOf, MEMBER_LIST_TYPES } from '../steps/steps';
+import { areApproversHidden, deciderOf } from '../steps/steps';
 import type { ApprovalTransition } from '../transition';
 import { type UndoOffer, undoOffer } from './offers';
 
@@ -36,7 +37,7 @@ export function withUndoLock(
 
 /** Whether an edit of the field that names this step's approvers can still take away an Undo. */
 export const hasUndoTiedToField = (approval: Approval, step: Step, at: Instant): boolean =>
-  step.asks.type === 'field' && undoableSeatIn(approval, approval.steps.indexOf(step), at) !== undefined;
+  kindOf(step.asks).followsField && undoableSeatIn(approval, approval.steps.indexOf(step), at) !== undefined;
 
 /** The person's decisions that can be undone for as long as a group, role, or permission includes their approver. */
 export const undosTiedToMembership = (approval: Approval, by: PersonId, at: Instant): readonly UndoOffer[] =>
@@ -44,7 +45,7 @@ export const undosTiedToMembership = (approval: Approval, by: PersonId, at: Inst
     .flatMap((_, step) => undoOffer(approval, by, { step, at }) ?? [])
     .filter(({ step, approver }) => {
       const source = (approver.isInstead && step.instead) || step.asks;
-      return MEMBER_LIST_TYPES.includes(source.type) && dependsOnLookup(step, approver);
+      return kindOf(source).found === 'members' && dependsOnLookup(step, approver);
     });
 
 /** The seat whose decision has ended the step, and could be undone if it weren't locked. */

@@ -254,6 +254,3 @@ export function changeRequestIn(step: Step | undefined): DecidedApprover | undef
   );
   return changeRequests.sort((a, b) => b.decision.sequence - a.decision.sequence)[0];
 }
-
-/** The sources of approvers whose members can change without an event from Jira or Confluence. */
-export const MEMBER_LIST_TYPES: readonly Step['asks']['type'][] = ['group', 'role', 'space-permission'];
