@@ -1,5 +1,5 @@
 import type { Answer, FoundPlaces, PlaceCheck, ReplaceablePlace } from '../../../../../../src/app/contract';
-import { inChunks, inParallel } from '../../../../../../src/base/shared/parallel';
+import { inChunks, inParallelUpTo } from '../../../../../../src/base/shared/parallel';
 import { REPLACEMENT_LIMITS as LIMITS } from '../../../../../../src/base/shared/replacement-limits';
 import { ask } from '../../../api';
 import { type Checks, keyOf } from './preview';
@@ -36,7 +36,7 @@ export const checksQuery = (person: string, to: string, places: readonly Replace
   async queryFn({ signal }: { signal: AbortSignal }): Promise<Answer<Checks>> {
     const checks = new Map<string, PlaceCheck>();
     let refusal: Answer<Checks> | undefined;
-    await inParallel(CALLS_AT_ONCE, inChunks(LIMITS.placesPerCheck, places), async (some) => {
+    await inParallelUpTo(CALLS_AT_ONCE, inChunks(LIMITS.placesPerCheck, places), async (some) => {
       signal.throwIfAborted();
       if (refusal !== undefined) return;
       const answer = await ask('replacement/check', { person, to, places: some.map(({ kind, id }) => ({ kind, id })) });
