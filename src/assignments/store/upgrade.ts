@@ -1,31 +1,18 @@
-import { asRecord } from '../../base/shared/parse';
+import { defineUpgrade } from '../../base/runtime/record';
 import { IMMEDIATELY } from '../core/waiting/due';
 import { type EarlierAssignment, type EarlierRecord, earlierRecord } from './earlier-record';
 
 type Release = NonNullable<EarlierAssignment['released']>;
 
-/** Each function converts from the format before its own. Formats 2 and 4 only added members. */
-const CONVERSIONS = [
+/** A conversion wakes no one, and lets no paging end. Formats 2 and 4 only added members. */
+export const upgrade = defineUpgrade(earlierRecord, [
   // Members were added within format 2, so a row can have any of these already.
   { format: 3, convert: inAssignment(withUrgentState, withPlaceOfRelease, withTargets, withUnstarted) },
   { format: 5, convert: inAssignment(withChosenPool) },
   // Formats 3 to 5 rewrote older rows without these members, so any of their rows may lack them.
   { format: 6, convert: inAssignment(withRotaFlag, withPageTimes, withAcceptTime) },
   { format: 6, convert: withBundleNames },
-] as const;
-
-/**
- * Converts a stored row to the present format, before `assignmentRecord` parses it. This runs on every read, and the
- * next write stores the result. A row that is present, newer, or damaged is returned as it is. A conversion wakes no
- * one, and lets no paging end.
- */
-export function upgrade(row: unknown): unknown {
-  const { data } = asRecord(row);
-  const due = CONVERSIONS.filter(({ format }) => format > Number(asRecord(data).v));
-  const earlier = due.length === 0 ? undefined : earlierRecord.safeParse(data).data;
-  if (earlier === undefined) return row;
-  return { ...asRecord(row), data: due.reduce((record, { convert }) => convert(record), earlier) };
-}
+]);
 
 function inAssignment(...conversions: readonly ((assignment: EarlierAssignment) => EarlierAssignment)[]) {
   return (record: EarlierRecord): EarlierRecord => ({

@@ -1,6 +1,7 @@
 import type { Clock, EntityName, EntityWrite, LogFields, Store } from '../ports';
 import type { Instant } from '../shared/brand';
 import { ConflictError } from '../shared/errors';
+import { asRecord } from '../shared/parse';
 import { ok, type Result } from '../shared/result';
 import { retryOnConflict } from './document';
 import type { TokenUse } from './outbox';
@@ -55,6 +56,24 @@ export type Codec<S, E, C = never> = {
   /** The fields to log for a record, in addition to its ID. */
   logFieldsOf?(state: S): LogFields;
 };
+
+/**
+ * Returns the function that converts a stored row to the present format, before its schema parses it. That runs on
+ * every read, and the next write stores the result. A row that is present, newer, or damaged is returned as it is.
+ * `earlier` parses what the conversions read. Each of them applies to the rows from before its `format`.
+ */
+export function defineUpgrade<Data>(
+  earlier: { safeParse(data: unknown): { readonly data?: Data } },
+  conversions: readonly { readonly format: number; convert(data: Data): Data }[],
+): (row: unknown) => unknown {
+  return (row) => {
+    const { data } = asRecord(row);
+    const due = conversions.filter(({ format }) => format > Number(asRecord(data).v));
+    const parsed = due.length === 0 ? undefined : earlier.safeParse(data).data;
+    if (parsed === undefined) return row;
+    return { ...asRecord(row), data: due.reduce<Data>((converted, { convert }) => convert(converted), parsed) };
+  };
+}
 
 /** `via` is the channel through which a person or a script sent the command. */
 export type CommandId = {

@@ -52,7 +52,7 @@ export function toCheckTarget({ team, channel }: ChannelMessage, subject: Subjec
   return { team, channel: channel.id, sample: { kind, id, key, container, containerId }, sampledAt: at };
 }
 
-/** Until an approval knows the ID of its space, it has a check of its own. */
+/** Only in format 2 and earlier, an approval lacks the ID of its space. It then has a check of its own. */
 export const checkKeyOf = ({ team, channel, sample: { kind, id, containerId } }: CheckTarget): string =>
   PREFIX + keyPart([team, channel, kind, containerId ?? `of-${id}`].join(':'));
 
