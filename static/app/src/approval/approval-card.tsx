@@ -21,7 +21,8 @@ import { Reasons, VersionLinks } from './reasons';
 import { useSeenContent } from './seen';
 import { ownDecisionBadge } from './steps';
 import { Timeline } from './timeline';
-import { answerNotesOf, canRequestAgain, decisionBy, findTurn, taskNotes } from './turns';
+import { answerNotesOf, taskNotes } from './turn-text';
+import { canRequestAgain, decisionBy, findTurn } from './turns';
 import { UndoButton } from './undo-button';
 
 type Props = {

@@ -5,7 +5,7 @@ import { approvalTexts as texts } from '../texts/approval';
 import { LinkedText } from '../ui/linked-text';
 import { Message } from '../ui/status';
 import styles from './approval.module.css';
-import { fieldsOf } from './turns';
+import { fieldsOf } from './turn-text';
 
 /**
  * Shows the request’s field values, the notes from Submit again, and any steps that became necessary after the approval was granted.

@@ -7,15 +7,8 @@ import { approvalTexts as texts } from '../texts/approval';
 import type { MenuItem } from '../ui/menu';
 import { type AppliedChange, type ApprovalMutation, useApprovalMutation } from './change';
 import { isEdited, NO_EDITS_SEEN, type SeenContent } from './seen';
-import {
-  type ApproverTurn,
-  answerNotesOf,
-  canApproveAtOnce,
-  fieldsOf,
-  findTurn,
-  type ShownDecisionKind,
-  taskNotes,
-} from './turns';
+import { answerNotesOf, fieldsOf, taskNotes } from './turn-text';
+import { type ApproverTurn, canApproveAtOnce, findTurn, type ShownDecisionKind } from './turns';
 
 export type Control = MenuItem & { name: keyof typeof texts.buttons };
 

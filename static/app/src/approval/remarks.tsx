@@ -2,7 +2,7 @@ import type { ReactElement } from 'react';
 import type { ApprovalView } from '../../../../src/app/contract';
 import { LinkedText } from '../ui/linked-text';
 import styles from './approval.module.css';
-import { remarkTexts } from './turns';
+import { remarkTexts } from './turn-text';
 
 type Props = { approval: ApprovalView; nameOf: (id: string) => string };
 

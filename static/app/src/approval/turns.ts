@@ -6,9 +6,6 @@ import type {
   ShownChangeView,
   StepView,
 } from '../../../../src/app/contract';
-import { approvalTexts as texts } from '../texts/approval';
-import { formatInstant, momentText } from '../ui/dates';
-import { textOf } from './history-text';
 
 export type ShownDecisionKind = DecisionView['kind'];
 
@@ -16,9 +13,6 @@ export type ShownDecisionKind = DecisionView['kind'];
 export type ApproverTurn = Pick<InboxEntry, 'approvalId' | 'definitionName' | 'step' | 'stepName' | 'task'> &
   Partial<Pick<InboxEntry, 'subject' | 'fields' | 'isOnlyStep'>> &
   Pick<ApprovalView, 'subjectTitle' | 'isDirect' | 'editMark'>;
-
-export const titleOf = ({ kind, key, title }: InboxEntry['subject']): string =>
-  kind === 'work-item' ? `${key} ${title}`.trim() : title;
 
 /** Returns the viewer's most urgent turn. With parallel steps, there can be several. */
 export function findTurn(approval: ApprovalView): ApproverTurn | undefined {
@@ -63,36 +57,6 @@ function hasAllVotes(step: StepView | undefined): boolean {
   return asked.length > 0 && asked.every(({ decision }) => decision !== undefined);
 }
 
-/** Returns the notes to show the viewer before they act. */
-export function taskNotes(task: InboxTask, nameOf: (id: string) => string): readonly string[] {
-  switch (task.type) {
-    case 'decide':
-      return [task.inPlaceOf && texts.delegate(nameOf(task.inPlaceOf)), task.isOwnRequest && texts.ownRequest].flatMap(
-        (note) => note || [],
-      );
-    case 'resubmit':
-      return [texts.changesRequested(task.by && nameOf(task.by))];
-    case 'close-vote':
-      return [texts.allVoted];
-    case 'follow-up':
-      return [];
-  }
-}
-
-/** What the viewer's answer, or their silence, counts for. */
-export function answerNotesOf(task: InboxTask, nameOf: (id: string) => string): readonly string[] {
-  const notes = task.type === 'decide' ? (task.answerNotes ?? []) : [];
-  return notes.map((note) => {
-    const text = note.map((part) => (typeof part === 'object' && 'at' in part ? momentText(part.at) : part));
-    return textOf({ text }, { nameOf });
-  });
-}
-
-export const fieldsOf = (
-  { fields = [] }: Pick<ApproverTurn, 'fields'>,
-  nameOf: (id: string) => string,
-): readonly string[] => fields.map((text) => textOf({ text }, { nameOf }));
-
 export const changeIn = (task: InboxTask | undefined): ShownChangeView | undefined =>
   task?.type === 'decide' ? task.change : undefined;
 
@@ -109,12 +73,3 @@ export const canApproveAtOnce = (task: InboxTask): boolean =>
 export const decisionBy = ({ steps }: ApprovalView, viewer: string | undefined): DecisionView | undefined =>
   steps.flatMap(({ approvers }) => approvers).findLast(({ id, decision }) => decision && (decision.by ?? id) === viewer)
     ?.decision;
-
-export const remarkTexts = (
-  remarks: NonNullable<ApprovalView['remarks']>,
-  nameOf: (id: string) => string,
-): readonly string[] =>
-  remarks.map(({ label, at, text }) => {
-    const words = textOf({ text: label }, { nameOf });
-    return texts.remark(text, at === undefined ? words : texts.dated(words, formatInstant(at)));
-  });

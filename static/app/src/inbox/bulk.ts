@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { outdate } from '../api';
 import { sendCommand } from '../approval/change';
 import { isEdited } from '../approval/seen';
-import { titleOf } from '../approval/turns';
+import { titleOf } from '../approval/turn-text';
 import { openDialog } from '../dialog/open-dialog';
 import { PauseRefusal } from '../retries';
 import { inboxTexts as texts } from '../texts/inbox';

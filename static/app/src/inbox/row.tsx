@@ -1,7 +1,7 @@
 import ChevronIcon from '@atlaskit/icon/core/chevron-right';
 import { type ReactElement, type ReactNode, useState } from 'react';
 import { openTab } from '../api';
-import { titleOf } from '../approval/turns';
+import { titleOf } from '../approval/turn-text';
 import { inboxTexts as texts } from '../texts/inbox';
 import { Facts } from '../ui/facts';
 import { LinkedText } from '../ui/linked-text';

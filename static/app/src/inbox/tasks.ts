@@ -1,7 +1,8 @@
 import type { ApprovalView, InboxEntry, InboxView, LeadTaskView, OfferView } from '../../../../src/app/contract';
 import { peopleIn as namedIn } from '../approval/history-text';
 import { ownDecisionBadge } from '../approval/steps';
-import { canApproveAtOnce, fieldsOf, remarkTexts, type ShownDecisionKind, taskNotes } from '../approval/turns';
+import { fieldsOf, remarkTexts, taskNotes } from '../approval/turn-text';
+import { canApproveAtOnce, type ShownDecisionKind } from '../approval/turns';
 import { holdUpBadge, peopleInWait } from '../approval/wait';
 import { approvalTexts } from '../texts/approval';
 import { inboxTexts as texts } from '../texts/inbox';
