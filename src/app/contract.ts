@@ -4,7 +4,8 @@
  * address. The front end looks up account names in Jira or Confluence, with the viewer's permissions.
  */
 
-import type { InboxEntry, PortalStatus, SubjectView } from '../approvals/views/contract';
+import type { PortalStatus, SubjectView } from '../approvals/views/contract';
+import type { InboxEntry } from '../approvals/views/inbox-contract';
 import type { AssignmentView, OpenWorkView } from '../assignments/panel/contract';
 import type { Answer } from '../base/shared/answer';
 import type { Signatures } from '../features/call';
@@ -20,6 +21,8 @@ export type * from '../approvals/overview/space/contract';
 export type * from '../approvals/overview/times/contract';
 export type * from '../approvals/views/contract';
 export type * from '../approvals/views/editor-contract';
+export type * from '../approvals/views/history-contract';
+export type * from '../approvals/views/inbox-contract';
 export type * from '../assignments/events/reconcile/contract';
 export type * from '../assignments/panel/contract';
 export type * from '../assignments/settings/contract';

@@ -10,7 +10,8 @@ import { approvedLines, parseApprovedContent } from '../store/approved';
 import { toAuditEntry } from '../store/entries';
 import type { ApprovalQueries, StoredApproval } from '../store/store';
 import { mayLackApprovals, type SubjectIndex } from '../store/subject-index';
-import { historyText, quoteIn, remarkIn } from '../views/history-view';
+import { historyText, quoteIn } from '../views/history-text';
+import { remarkIn } from '../views/history-view';
 
 type Deps = {
   queries: Pick<ApprovalQueries, 'loadListed'>;

@@ -3,7 +3,7 @@ import { messageWords } from '../../features/audit/messages/words';
 import { inTimeOrder } from '../../features/audit/reader';
 import { type Evidence, evidenceIn } from '../../messaging/delivery/history/evidence';
 import type { ApprovalQueries } from '../store/store';
-import type { HistoryView } from '../views/contract';
+import type { HistoryView } from '../views/history-contract';
 import { createApprovalHistory } from './notifications';
 
 /**

@@ -22,7 +22,7 @@ import { latestNoteOf } from '../notify/card';
 import { approvalView } from '../notify/hidden';
 import { colleaguesAddresses } from '../notify/words/addresses';
 import type { ApprovalQueries } from '../store/store';
-import type { ListedApproval } from '../views/contract';
+import type { ListedApproval } from '../views/inbox-contract';
 import { toWaitView } from '../views/wait-view';
 import { toRowSubject } from './viewer';
 

@@ -2,7 +2,7 @@ import type { Subject } from '../../site/subjects/core/model';
 import { isInSpace } from '../../site/subjects/core/spaces';
 import type { Approval } from '../core/model';
 import { locationOf } from '../core/owning-space';
-import type { RulesView } from '../views/contract';
+import type { RulesView } from '../views/history-contract';
 import { toRulesView } from '../views/rules-view';
 import type { PanelDeps } from './deps';
 

@@ -13,7 +13,7 @@ import { requestersOf } from '../core/steps/stand-in';
 import { deciderOf, isDelegate } from '../core/steps/steps';
 import { turnsOf } from '../core/turns/turns';
 import type { StoredApproval } from '../store/store';
-import type { InboxEntry } from '../views/contract';
+import type { InboxEntry } from '../views/inbox-contract';
 import { NO_BLOG_POSTS, NO_SUBJECT, NOT_VISIBLE, refusedText } from '../views/words';
 import type { PanelDeps } from './deps';
 

@@ -15,7 +15,8 @@ import type { ApprovalUpkeep } from '../process/upkeep';
 import type { Approvals } from '../store/approvals';
 import { readHistory } from '../store/entries';
 import type { ApprovalQueries } from '../store/store';
-import type { AttentionEntry, HistoryView } from '../views/contract';
+import type { AttentionEntry } from '../views/contract';
+import type { HistoryView } from '../views/history-contract';
 import { historyInput, toHistoryView } from '../views/history-view';
 import { toRulesView } from '../views/rules-view';
 

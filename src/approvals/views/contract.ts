@@ -351,102 +351,8 @@ export type SubjectView = {
   accessWarning?: string;
 };
 
-export type InboxEntry = {
-  approvalId: string;
-  definitionName: string;
-  isDirect?: true;
-  subject: { kind: 'work-item' | 'page'; key: string; title: string; url: string };
-  /** Set in Confluence if Baton can't tell whether the viewer may open the work item. */
-  isAccessUnknown?: boolean;
-  /** Set unless the viewer is known to have access. */
-  isHidden?: true;
-  requester: string;
-  /** Set if the viewer is the requester. */
-  isOwnRequest?: true;
-  step: number;
-  stepName: string;
-  /** Set if the row shouldn't name the step, usually because the approval has no other. */
-  isOnlyStep?: true;
-  since: number;
-  dueAt?: number;
-  /** `YYYY-MM-DD`. Set if the due date has no time. */
-  dueOn?: string;
-  fields?: ApprovalView['fields'];
-  /** The requester's note. */
-  note?: string;
-  addresses?: ApprovalView['addresses'];
-  noteLabel?: string;
-  attachments?: ShownFiles;
-  includedNote?: string;
-  /** The version of the page. */
-  version?: number;
-  remarks?: ApprovalView['remarks'];
-  /** The approver whose seat was reassigned to the viewer. */
-  formerHolder?: string;
-  /** Set if something holds up the approval, and the viewer can open the subject. */
-  holdUp?: HoldUp;
-  task: InboxTask;
-};
-
 /** The customer of a portal request. `reads` are the decisions whose comments they can read, if the form says so. */
 type CustomerView = { id?: string; reads: readonly DecisionKind[] };
-
-export type InboxTask =
-  | {
-      type: 'decide';
-      /** The hash of the current content. */
-      content?: string;
-      kinds: readonly DecisionKind[];
-      /** The kinds of decision that need a comment. */
-      explain: readonly DecisionKind[];
-      customer?: CustomerView;
-      inPlaceOf?: string;
-      isOwnRequest?: boolean;
-      answerNotes?: readonly TimedText[];
-      change?: ShownChangeView;
-      ends?: EndedView;
-      vote?: StepView['vote'];
-    }
-  /** All votes are in, and the viewer is the moderator. */
-  | { type: 'close-vote'; tied: readonly TiedOption[]; vote?: StepView['vote']; content?: string }
-  /** An approver asked for changes to the viewer's request. */
-  | { type: 'resubmit'; by?: string; remark?: string }
-  /** Anything else that the viewer has to do. `text` says what, and `cause` why, without a period. */
-  | {
-      type: 'follow-up';
-      text: string;
-      cause?: TextWithPeople;
-      /** Omitted if it is about an approver whom Baton can't reach, or who has no access. */
-      turn?: TurnTask;
-      /** What the viewer can do from the list. To `vouch` is to restart after reading an approver's changes. */
-      action?: 'answer' | 'restart' | 'vouch' | 'cancel';
-      /** Set if an earlier approval still counts, which a restart would end. */
-      keepsEarlier?: true;
-      needsAdmin?: boolean;
-      /** The control that gets the approval moving, if the viewer may use it. */
-      fix?: Fix;
-      /** The person whose turn it was, if the viewer may replace them everywhere. */
-      toReplace?: string;
-      /** A sentence on whom to ask, or where to go, if the row has no button that helps. */
-      advice?: TextWithPeople;
-    };
-
-export type ListedApproval = Pick<
-  InboxEntry,
-  'approvalId' | 'definitionName' | 'subject' | 'requester' | 'note' | 'addresses'
-> & {
-  startedAt: number;
-  /** The viewer's latest decision, which can be to close a vote as its moderator. */
-  decision?: { kind: DecisionKind | 'close-vote' | 'break-tie'; at: number; inPlaceOf?: string };
-  /** Omitted if the viewer can't open the subject. */
-  progress?: Partial<WaitView> & {
-    closed?: ClosedState;
-    waitingFor: readonly string[];
-    /** When the current step opened, or when the approval closed. */
-    since: number;
-    isStuck?: true;
-  };
-};
 
 export type TiedOption = { option: number; name: string };
 
@@ -473,40 +379,6 @@ export type ApprovalAction =
 export type { DelegationView };
 
 type TimedText = readonly (TextWithPeople[number] | { readonly at: number })[];
-
-export type HistoryEntryView = {
-  sequence: number;
-  at: number;
-  text: TextWithPeople;
-  /** The entry is only for the export, because it tells a reader nothing new. */
-  isTechnical?: boolean;
-  /** The comment or reason that a person gave with the event. */
-  remark?: string;
-  /** The approved values of a work item, or the approved version of a page, with one line for each. */
-  approved?: readonly TextWithPeople[];
-  /** The correlation ID in the log, for administrators only. */
-  correlation?: string;
-};
-
-/** A version of a definition. `opensIn` is where the viewer may read it: in Jira's settings, or in those of a space. */
-export type RulesView = {
-  id: string;
-  name: string;
-  version: number;
-  opensIn?: 'settings' | { product: 'jira' | 'confluence'; key: string };
-};
-
-/** Oldest first. `next` is the start of the next page, if there is one. */
-export type HistoryView = {
-  /** Only on the first page. */
-  rules?: RulesView;
-  addresses?: ApprovalView['addresses'];
-  entries: readonly HistoryEntryView[];
-  next?: number;
-  /** Whether and how people were told, oldest first. Only on the last page. */
-  messages?: readonly { id: string; at: number; text: TextWithPeople }[];
-  areMessagesCut?: boolean;
-};
 
 export type AttentionEntry = {
   approvalId: string;

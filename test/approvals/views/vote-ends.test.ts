@@ -4,7 +4,7 @@ import type { Approval } from '../../../src/approvals/core/model';
 import { decidedText } from '../../../src/approvals/core/words';
 import { toApprovalRow } from '../../../src/approvals/overview/all/row-view';
 import { matchesRecord, STATE_STAGES } from '../../../src/approvals/overview/search/filter';
-import { historyText } from '../../../src/approvals/views/history-view';
+import { historyText } from '../../../src/approvals/views/history-text';
 import type { PersonId } from '../../../src/base/shared/brand';
 import type { TextWithPeople } from '../../../src/base/shared/text/with-people';
 import { ADA, ALL, BEN, CLEO, decision, RITA, step, userStep, vote, workItem } from '../../support/builders';

@@ -1,4 +1,4 @@
-import type { ListedApproval } from '../../../src/approvals/views/contract';
+import type { ListedApproval } from '../../../src/approvals/views/inbox-contract';
 import { actionsOf } from '../../support/slack-reading';
 import { accepted } from '../../support/story';
 import { toPost } from '../outsiders';

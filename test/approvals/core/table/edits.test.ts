@@ -8,7 +8,7 @@ import { tablesToRead } from '../../../../src/approvals/core/table/coverage';
 import { plan } from '../../../../src/approvals/notify/planning/plan';
 import { missingText } from '../../../../src/approvals/notify/words/conditions';
 import { definedTerms } from '../../../../src/approvals/schema/definition-contract';
-import { historyText, quoteIn } from '../../../../src/approvals/views/history-view';
+import { historyText, quoteIn } from '../../../../src/approvals/views/history-text';
 import { ADA, ANY, BEN, changePolicy, decision, EVE, RITA, vote, workItem } from '../../../support/builders';
 import { addition, asker, reassignment, resubmission, voteFor, withdrawal } from '../../../support/commands';
 import { DEV } from '../../../support/running-approvals';
