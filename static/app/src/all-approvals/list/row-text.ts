@@ -61,15 +61,16 @@ const alsoOverdueOf = ({ open }: ApprovalRow, deadlineText: typeof formatDeadlin
     ? undefined
     : texts.overdueSince(deadlineText({ dueAt: open.overdueSince, dueOn: open.dueOn }));
 
-function causeOf(
-  { state, open, change, closed }: ApprovalRow,
-  people: Pick<PeopleNames, 'nameOf'>,
-): string | undefined {
-  if (state === 'stuck') return approvalTexts.sentence(causeText(open, people) ?? '');
+function causeOf(row: ApprovalRow, people: Pick<PeopleNames, 'nameOf'>): string | undefined {
+  if (row.state === 'stuck') return approvalTexts.sentence(causeText(row.open, people) ?? '');
+  return row.state === 'pending-outdated' ? row.change : closedCauseOf(row);
+}
+
+function closedCauseOf({ state, change, closed }: ApprovalRow): string | undefined {
   if (state === 'overruled') return texts.overruled;
   if (state === 'expired') return texts.noDecision;
   if (closed?.isReplaced) return texts.replaced;
-  if (state === 'outdated' || state === 'pending-outdated') return change;
+  if (state === 'outdated') return change;
   const validUntil = closed?.validUntil === undefined ? undefined : formatDate(closed.validUntil);
   if (state === 'lapsed') return validUntil && texts.wasValidUntil(validUntil);
   const counts = state === 'approved' || state === 'changed';
