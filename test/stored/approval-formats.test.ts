@@ -18,9 +18,11 @@ import { readLines, type Value } from './fixtures';
  */
 
 const FILES = ['records', 'more-records', 'members', 'upgrade', 'notices', 'waiting', 'objections', 'defaults'];
-const rows = FILES.flatMap((file) => readLines(`${file}.jsonl`)).flatMap((line) =>
-  'entity' in line && line.entity === 'approval' ? [line.value] : [],
-);
+const rowsIn = (files: readonly string[]): readonly Value[] =>
+  files
+    .flatMap((file) => readLines(`${file}.jsonl`))
+    .flatMap((line) => ('entity' in line && line.entity === 'approval' ? [line.value] : []));
+const rows = rowsIn(FILES);
 
 const rawOf = (row: Value): Approval => Object(row.data).approval;
 const open = (row: Value): Approval => approvalCodec.parse(row).state;
@@ -35,8 +37,8 @@ const inFormat = (row: Value, v: number): Value => ({ ...row, data: { ...Object(
 /** Rewrites the row, so that it has only what the present format has. */
 const inPresentFormat = (row: Value): Value => ({ ...row, ...approvalCodec.write(approvalCodec.parse(row)) });
 
-function rowsWhere(matches: (approval: Approval, row: Value) => boolean): readonly Value[] {
-  const found = rows.filter((row) => matches(rawOf(row), row));
+function rowsWhere(matches: (approval: Approval, row: Value) => boolean, among = rows): readonly Value[] {
+  const found = among.filter((row) => matches(rawOf(row), row));
   expect(found).not.toEqual([]);
   return found;
 }
@@ -205,6 +207,34 @@ describe.each([
 
   it('is damaged in the present format', () => {
     for (const row of complete()) expect(() => open(incomplete(row))).toThrow(UnreadableError);
+  });
+});
+
+describe('an answer that doesn’t say who gave it', () => {
+  const authorsIn = ({ questions = [] }: Approval) => questions.flatMap(({ answer }) => (answer ? [answer.by] : []));
+  const answered = () => rowsWhere((approval) => authorsIn(approval).length > 0, rowsIn(['asking']));
+  const withoutAuthors = (row: Value, ownerStandsIn?: true) =>
+    withApproval(row, {
+      ownerStandsIn,
+      questions: rawOf(row).questions?.map((each) => ({
+        ...each,
+        answer: each.answer && { ...each.answer, by: undefined },
+      })),
+    });
+
+  it.each([2, 5])('is the requester’s in format %i, or that of the owner who stands in', (v) => {
+    for (const row of answered()) {
+      const { requester, definition } = rawOf(row);
+      const authorsOf = (old: Value) => new Set(authorsIn(open(inFormat(old, v))));
+
+      expect(authorsOf(withoutAuthors(row))).toEqual(new Set([requester]));
+      expect(authorsOf(withoutAuthors(row, true))).toEqual(new Set([definition.owner]));
+    }
+  });
+
+  it('differs from one that does', () => {
+    for (const row of answered())
+      expect(authorsIn(open(withApproval(row, { requester: 'successor' })))).toEqual(authorsIn(rawOf(row)));
   });
 });
 

@@ -1,13 +1,7 @@
 import type { PersonId } from '../../base/shared/brand';
 import { type Html, html, NOTHING } from '../../base/shared/html';
 import { mailTime } from '../../messaging/templates/mail';
-import {
-  answererOf,
-  isQuestionDropped,
-  MAX_QUESTION_CHARS,
-  type Question,
-  questionsLeft,
-} from '../core/commands/questions';
+import { isQuestionDropped, MAX_QUESTION_CHARS, type Question, questionsLeft } from '../core/commands/questions';
 import { customerOf, isForCustomer, publicWordsText } from '../core/customer';
 import { actingRequester } from '../core/steps/stand-in';
 import { deadlineZoneOf } from '../notify/words/due';
@@ -32,7 +26,7 @@ function renderQuestionAndAnswer({ approval, nameOf, comments }: ExternalPageCon
   const answer =
     question.answer === undefined
       ? html`<p class="hint">${state}</p>`
-      : renderMessage(nameOf(answererOf(approval, question)), question.answer);
+      : renderMessage(nameOf(question.answer.by), question.answer);
   return html`<div class="content">${renderMessage('You', question)}${answer}</div>`;
 }
 

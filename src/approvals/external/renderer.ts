@@ -3,7 +3,6 @@ import { type Html, html } from '../../base/shared/html';
 import type { PageAnswer } from '../../base/shared/html-page';
 import { companyFromUrl } from '../../messaging/templates/company';
 import type { SubjectState } from '../../site/subjects/core/model';
-import { answererOf } from '../core/commands/questions';
 import { customerOf } from '../core/customer';
 import type { Approval, Approver } from '../core/model';
 import { subjectFromOutside } from '../core/steps/outsiders';
@@ -121,7 +120,7 @@ function accountsIn(approval: Approval): readonly AccountId[] {
   const { requester, steps } = approval;
   const people = steps.flatMap(({ approvers }) => approvers.flatMap(peopleNamedForSeat));
   const answerers = [
-    ...(approval.questions ?? []).map((question) => answererOf(approval, question)),
+    ...(approval.questions ?? []).flatMap(({ answer }) => answer?.by ?? []),
     ...(approval.replies ?? []).map(({ by }) => by),
   ];
   return accountsAmong([

@@ -80,7 +80,7 @@ function undecidedText(approval: Approval, step: Step): string | undefined {
   if (approval.status === 'pending' && isRunning(step))
     return waitStateOf(approval).task === 'decide' ? 'Waiting' : 'Not decided yet';
   if (step.status === 'waiting') return 'Asked later';
-  return step.status === 'expired' || ('because' in step && step.because === 'expiry') ? 'No decision' : undefined;
+  return 'because' in step && step.because === 'expiry' ? 'No decision' : undefined;
 }
 
 /** Names what closed a step if the decisions above don't show it: the winner of a vote, or the deadline. */

@@ -7,7 +7,7 @@ import type { Review } from '../../messaging/templates/review';
 import { shortComment } from '../../messaging/templates/variables';
 import { isWithheld } from '../../site/subjects/core/values/withheld';
 import { currentContent } from '../core/approval';
-import { answererOf, internalQuestionsOf } from '../core/commands/questions';
+import { internalQuestionsOf } from '../core/commands/questions';
 import { approvedBaselineFor } from '../core/content/baselines';
 import {
   type LateFile,
@@ -211,10 +211,7 @@ export function questionRemarks(approval: Approval, reader: RemarkReader): reado
     const { by, sequence, answer } = question;
     const asked = { ...attributed(by, id, [' asked']), value: comments?.get(sequence) };
     if (answer === undefined || answer.at > asOf) return [asked];
-    return [
-      asked,
-      { ...attributed(answererOf(approval, question), id, [' answered']), value: comments?.get(answer.sequence) },
-    ];
+    return [asked, { ...attributed(answer.by, id, [' answered']), value: comments?.get(answer.sequence) }];
   });
   if (latest.length === all.length) return shown;
   const count = plural(all.length - latest.length, '# earlier question is', '# earlier questions are');

@@ -18,7 +18,7 @@ const question = z.lazy(() =>
     isPrompted: optionalTrue,
     /** When a new round cleared the decision that had made an answer needless. Never cleared, and excludes `answer`. */
     endedAt: optionalInstant,
-    answer: z.optional(z.object({ ...textRef, by: z.optional(account) })),
+    answer: z.optional(z.object({ ...textRef, by: account })),
   }),
 );
 

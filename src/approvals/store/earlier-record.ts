@@ -23,11 +23,13 @@ const step = () =>
 
 const approval = () =>
   z.looseObject({
+    definition: z.looseObject({}),
     subject: z.looseObject({}),
     basis: z.looseObject({ digest: anyText }),
     changed: optionalLazy(() => z.looseObject({ at: anyNumber, digest: anyText })),
     unreadable: optionalLazy(() => z.looseObject({ since: anyNumber })),
     edited: optionalLazy(() => z.looseObject({ notRenewed: z.optional(z.looseObject({})) })),
+    questions: optionalLazy(() => z.array(z.looseObject({ answer: z.optional(z.looseObject({})) }))),
     steps: z.array(step()),
   });
 

@@ -98,9 +98,9 @@ function lastReportedEdit({ approval: { changed }, owed }: EarlierRecord): objec
   return changed && { at: changed.at, sequence: UNKNOWN_SEQUENCE };
 }
 
-/** Formats 3 to 5 rewrote older records without every member, so any of their records may lack what this fills in. */
+/** A record that began in format 1 or 2 can lack these members even after it was rewritten in format 3, 4, or 5. */
 function toFormat6(record: EarlierRecord): EarlierRecord {
-  const conversions = [withClosingFacts, withHasSuccessor];
+  const conversions = [withClosingFacts, withAnswerers, withHasSuccessor];
   return { ...record, approval: conversions.reduce((approval, convert) => convert(approval), record.approval) };
 }
 
@@ -119,14 +119,14 @@ function withClosingFacts(approval: EarlierApproval): EarlierApproval {
 
 /** Whether an option won, or anyone's last decision was an objection, even one that a new round has cleared. */
 function isRejectedByPeople({ winner, vote, approvers }: EarlierStep): boolean {
-  const hasObjected = ({ decision, hasObjected: hadObjected }: EarlierApprover): boolean => {
-    if (decision === undefined) return hadObjected === true;
+  const isObjector = ({ decision, hasObjected }: EarlierApprover): boolean => {
+    if (decision === undefined) return hasObjected === true;
     if (decision.kind !== 'vote') return decision.kind === 'reject' || decision.kind === 'request-changes';
     return (
       vote?.options.some(({ rejects }, option) => rejects && (decision.options?.includes(option) ?? true)) ?? false
     );
   };
-  return winner !== undefined || approvers.some(hasObjected);
+  return winner !== undefined || approvers.some(isObjector);
 }
 
 /** The record has only the first and the latest content. Any content in between shows only in the decisions. */
@@ -138,6 +138,19 @@ function digestAtClose({ closedAt = 0 }: EarlierStep, { basis, changed, steps }:
     .filter((decision) => decision.at <= closedAt && decision.basis !== changed.digest)
     .sort((one, other) => other.sequence - one.sequence);
   return lastDecision?.basis ?? basis.digest;
+}
+
+/** An answer had no author while only the requester, or the owner who stands in for them, could give it. */
+function withAnswerers(approval: EarlierApproval): EarlierApproval {
+  const { questions, requester, definition, ownerStandsIn } = approval;
+  if (questions === undefined) return approval;
+  const answerer = ownerStandsIn ? definition.owner : requester;
+  return {
+    ...approval,
+    questions: questions.map(({ answer, ...question }) =>
+      answer === undefined ? question : { ...question, answer: { ...answer, by: answer.by ?? answerer } },
+    ),
+  };
 }
 
 /** The obstacle `has-successor` was called `succeeded`. */

@@ -51,7 +51,7 @@ export type QuestionView = {
   text?: string;
   /** Set if a colleague asked, and not an external approver or an outsider. */
   isInternal?: boolean;
-  answer?: { by?: string; at: number; text?: string };
+  answer?: { by: string; at: number; text?: string };
   /** Set if it has no answer, and no one is asked for one, such as after its asker has decided. */
   isDropped?: true;
 };

@@ -39,10 +39,6 @@ export const internalQuestionsOf = ({ questions = [] }: Approval): readonly Ques
 export const questionAt = ({ questions }: Approval, sequence: number | undefined): Question | undefined =>
   questions?.find((question) => question.sequence === sequence);
 
-/** An answer without an author is from the requester or their stand-in. */
-export const answererOf = (approval: Approval, question: Question | undefined): PersonId =>
-  question?.answer?.by ?? actingRequester(approval);
-
 /** When the question was answered, or ended for good without an answer. */
 export const endOfQuestion = ({ answer, endedAt }: Question): Instant | undefined => answer?.at ?? endedAt;
 

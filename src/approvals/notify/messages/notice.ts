@@ -4,7 +4,7 @@ import { readsFromOutside } from '../../../messaging/core/stored-access';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { StepDoubt } from '../../../site/subjects/core/doubts';
 import type { Effect } from '../../../site/subjects/core/model';
-import { answererOf, awaitsAnswer, type Question, questionAt } from '../../core/commands/questions';
+import { awaitsAnswer, type Question, questionAt } from '../../core/commands/questions';
 import { uncheckedText } from '../../core/content/unchecked';
 import { customerOf, isShownToCustomer } from '../../core/customer';
 import { standingObjectionIn } from '../../core/deadlines/objections';
@@ -126,7 +126,7 @@ const silenceNotes = (step: Step | undefined): readonly Phrase[] =>
 export function answer(source: MessageSource): ApprovalMessage {
   const { approval, row, comments } = source;
   const asked = questionAt(approval, eventSequence(row));
-  const answerer = answererOf(approval, asked);
+  const answerer = asked?.answer?.by;
   const review = asked && decisionOffer(approval, asked.by, { step: asked.step })?.step;
   const mayDecide = review !== undefined;
   if (!asked?.isInternal) return say(source, 'answer', { ...questionValues(source), requester: answerer, mayDecide });

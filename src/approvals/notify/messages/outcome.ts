@@ -232,7 +232,7 @@ export function editorConsentNotes({ approval, row }: MessageSource): readonly P
   });
 }
 
-/** A step that counts everyone, but kept no seats for editors, has passed without the approvers who edited. */
+/** Only in format 2 and earlier, a step that counts everyone can have passed without the approvers who edited. */
 function editorNotes(approval: Approval, reader: Reader): readonly Phrase[] {
   // Channels aren't told who edited.
   if (reader === undefined) return [];
@@ -292,7 +292,7 @@ export const decisiveIn = (approval: Approval): readonly StepDecision[] =>
 
 /** The decisions that determined the step's result. Empty if the deadline determined it. */
 function decisiveDecisions(step: ClosedStep): readonly StepDecision[] {
-  if (step.status === 'expired' || step.because === 'expiry') return [];
+  if (step.because === 'expiry') return [];
   const kind = step.status === 'approved' ? 'approve' : 'reject';
   return decisionsIn([step])
     .filter(({ decision }) => decision.kind === kind || decision.options?.some((option) => option === step.winner))
@@ -330,7 +330,7 @@ function resultWithoutWinner(step: ClosedStep, reader: Reader): Phrase {
     const change = phrase`in place of ${nameFor(reader, former)}`;
     return all.length === 1 ? phrase`${name}, ${change}` : phrase`${name} (${change})`;
   });
-  // There may be no names, because a step without `because` may have been closed by its deadline.
+  // Only in format 1 and earlier, there can be no names, because the deadline approved a step without `because`.
   if (names.length === 0) return [`${verdict}.`];
   return phrase`${verdict} by ${listPhrase(names)}${step.because === 'escalation' ? ' after escalation' : ''}.`;
 }

@@ -25,7 +25,7 @@ import { approvalResult, outcomeNotes, resultBeyondDecisions } from './outcome';
  */
 
 const MAX_IN_REPLY = 5;
-/** A stored reply with the topic `progress-<number>` covers five minutes. */
+/** Only in format 1 and earlier of notifications: a reply with the topic `progress-<number>` covers five minutes. */
 const FORMER_WINDOW_MS = 300_000;
 
 /** Decisions that are recorded in one write have the same time, so they share a reply however often they are relayed. */

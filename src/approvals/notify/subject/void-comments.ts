@@ -48,7 +48,10 @@ export async function syncVoidComments(deps: Deps, { row, snapshot }: DeliveryCo
   else if (!wasOverruledLongBefore(source)) await writeVoid(deps, source, reason);
 }
 
-/** The repair of stored verdicts can be the first to notice a rejection, which is no news by then. */
+/**
+ * Only in format 2 and earlier, the repair of stored verdicts can be the first to notice a rejection, which is no news
+ * by then.
+ */
 function wasOverruledLongBefore({ approval, series, row }: Source): boolean {
   const rejection = overrulerOf(approval, series);
   return rejection !== undefined && rejection.closedAt < row.createdAt - DAY_MS;

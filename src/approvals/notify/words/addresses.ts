@@ -1,6 +1,5 @@
 import { isExternal, type PersonId } from '../../../base/shared/brand';
 import { addressesIn } from '../../../base/shared/text/addresses';
-import { answererOf } from '../../core/commands/questions';
 import { customerOf } from '../../core/customer';
 import type { Approval } from '../../core/model';
 import { currentDecisionsOf } from '../../core/steps/decisions';
@@ -46,10 +45,10 @@ function commentsOutsidePortal(approval: Approval): readonly CommentRef[] {
     ...remarksOfPastRounds(approval).filter(({ sequence }) => !inPortal.includes(sequence)),
     ...earlierRejections.map(({ by, sequence }) => ({ by, sequence: keyOfEarlierComment(sequence) })),
     ...questions,
-    ...questions.flatMap((question) => {
-      const by = answererOf(approval, question);
-      const mayBeFromPortal = question.isPublic && !isOfServiceTeam(approval, by);
-      return question.answer === undefined || mayBeFromPortal ? [] : [{ by, sequence: question.answer.sequence }];
+    ...questions.flatMap(({ answer, isPublic }) => {
+      if (answer === undefined) return [];
+      const mayBeFromPortal = isPublic && !isOfServiceTeam(approval, answer.by);
+      return mayBeFromPortal ? [] : [answer];
     }),
   ];
 }

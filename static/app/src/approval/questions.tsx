@@ -26,9 +26,7 @@ export const Questions = ({
       </blockquote>
       {answer && (
         <>
-          <p className="subtle">
-            {texts.answered(nameOf(answer.by ?? approval.standIn ?? approval.requester), formatInstant(answer.at))}
-          </p>
+          <p className="subtle">{texts.answered(nameOf(answer.by), formatInstant(answer.at))}</p>
           <blockquote dir="auto">
             <LinkedText text={answer.text} />
           </blockquote>
