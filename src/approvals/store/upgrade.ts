@@ -1,4 +1,4 @@
-import { asRecord } from '../../base/shared/parse';
+import { defineUpgrade } from '../../base/runtime/record';
 import {
   type EarlierApproval,
   type EarlierApprover,
@@ -7,24 +7,12 @@ import {
   earlierRecord,
 } from './earlier-record';
 
-/** Each function converts from the format before its own. Formats 4 and 5 only added members. */
-const CONVERSIONS = [
+/** Formats 4 and 5 only added members. */
+export const upgrade = defineUpgrade(earlierRecord, [
   { format: 2, convert: toFormat2 },
   { format: 3, convert: toFormat3 },
   { format: 6, convert: toFormat6 },
-] as const;
-
-/**
- * Converts a stored row to the present format, before `approvalRecord` parses it. This runs on every read, and the next
- * write stores the result. A row that is present, newer, or damaged is returned as it is.
- */
-export function upgrade(row: unknown): unknown {
-  const { data } = asRecord(row);
-  const due = CONVERSIONS.filter(({ format }) => format > Number(asRecord(data).v));
-  const earlier = due.length === 0 ? undefined : earlierRecord.safeParse(data).data;
-  if (earlier === undefined) return row;
-  return { ...asRecord(row), data: due.reduce((record, { convert }) => convert(record), earlier) };
-}
+]);
 
 /**
  * Format 1 applied a click first and checked it later, in the relay or once the subject was readable again. This turns
