@@ -1,6 +1,6 @@
 import type { Instant } from '../../base/shared/brand';
 import { DAY_MS, HOUR_MS } from '../../base/shared/durations';
-import { PermanentError } from '../../base/shared/errors';
+import { unlessRefused } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import type { FoundPage } from '../../clients/atlassian/confluence/search';
@@ -178,14 +178,10 @@ export function createMissedPageSearch(deps: Deps) {
       .map(({ basis, changed }) => changed?.content ?? basis)
       .filter(({ files }) => files !== undefined);
     if (contentsWithFiles.length === 0) return false;
-    try {
-      const attachments = await confluence.fetchPageAttachments('app', id);
-      return contentsWithFiles.some((each) => hasOtherFiles(each, attachments));
-    } catch (error) {
-      if (!(error instanceof PermanentError)) throw error;
-      // The page was trashed or hidden since it was indexed, or its list of files is incomplete. A read records that.
-      return true;
-    }
+    const attachments = await unlessRefused(confluence.fetchPageAttachments('app', id));
+    // The page was trashed or hidden since it was indexed, or its list of files is incomplete. A read records that.
+    if (attachments === undefined) return true;
+    return contentsWithFiles.some((each) => hasOtherFiles(each, attachments));
   }
 
   const searchOf = (readPage: typeof readRecent | typeof readLive, { isSlow = false } = {}) =>

@@ -1,7 +1,7 @@
 import { isTimeUp } from '../../base/runtime/time-left';
 import { type Answer, answered } from '../../base/shared/answer';
 import type { AccountId, Instant } from '../../base/shared/brand';
-import { TransientError } from '../../base/shared/errors';
+import { unlessTransient } from '../../base/shared/errors';
 import { inChunks, inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import { call } from '../../features/call';
 import type { InboxSnapshot } from '../../features/first-views/engine';
@@ -80,10 +80,7 @@ export function createInboxCalls({
         : fixOffer(approval, by, { fix, step, at: clock.now() }) !== undefined;
     if (isAllowed({ id })) return true;
     if (isTimeUp(clock)) return false;
-    const role = await roles.fetchViewerRole(approval, approval.subject).catch((error: unknown) => {
-      if (!(error instanceof TransientError)) throw error;
-      return undefined;
-    });
+    const role = await unlessTransient(roles.fetchViewerRole(approval, approval.subject));
     return isAllowed({ id, role });
   }
 

@@ -1,7 +1,7 @@
 import type { Clock } from '../../base/ports';
 import type { AccountId, DefinitionId, Instant } from '../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
-import { PermanentError } from '../../base/shared/errors';
+import { unlessRefused } from '../../base/shared/errors';
 import { normalizeText } from '../../base/shared/names';
 import { err, ok, type Result } from '../../base/shared/result';
 import { proposedDueDate } from '../../base/shared/steps/proposed-due-date';
@@ -221,12 +221,7 @@ async function loadAccounts(
   ids: readonly AccountId[],
 ): Promise<Awaited<ReturnType<Profiles['fetchByIds']>> | undefined> {
   if (ids.length === 0 || ids.length > MAX_PEOPLE) return undefined;
-  try {
-    return await profiles.fetchByIds(ids, ACCOUNT_AGE_MS);
-  } catch (error) {
-    if (error instanceof PermanentError) return undefined;
-    throw error;
-  }
+  return await unlessRefused(profiles.fetchByIds(ids, ACCOUNT_AGE_MS));
 }
 
 /** A note keeps its line breaks. A note without visible characters is ignored. */

@@ -1,7 +1,7 @@
 import type { Button } from '@slack/types';
 import { filesText } from '../../base/shared/attachments/shown-files';
 import type { AccountId } from '../../base/shared/brand';
-import { TransientError } from '../../base/shared/errors';
+import { unlessTransient } from '../../base/shared/errors';
 import { stepFact } from '../../base/shared/steps/step-names';
 import { oneLine } from '../../clients/mail/text';
 import { slackDate } from '../../messaging/blocks/elements';
@@ -87,9 +87,7 @@ export function inboxItems(
       async shownOutside() {
         if (task.type !== 'decide' || !hasOutsideSeat(task.approval, account, task.index)) return undefined;
         if (hasLostSeat(task.approval, account)) return undefined;
-        const access = await outsiders.fetchAccess(task.approval, account).catch((error: unknown) => {
-          if (!(error instanceof TransientError)) throw error;
-        });
+        const access = await unlessTransient(outsiders.fetchAccess(task.approval, account));
         return access === 'outside' ? toOutsiderTask(task, account, policy) : undefined;
       },
     })),

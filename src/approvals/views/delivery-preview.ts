@@ -6,7 +6,7 @@ import {
   type PersonId,
   type SlackTeamId,
 } from '../../base/shared/brand';
-import { PermanentError, TransientError } from '../../base/shared/errors';
+import { unlessRefusedOrTransient } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import type { Delivery, DeliveryMode } from '../../messaging/core/delivery';
 import type { ChannelReaders } from '../../messaging/delivery/default-channel/channel-readers';
@@ -99,13 +99,9 @@ async function findMethodWithoutMail(
   email: string,
   isMemberNeeded: boolean,
 ): Promise<ContactMethod> {
-  try {
-    return (await findExternal(email, isMemberNeeded)) === undefined ? 'nobody' : 'slack-message';
-  } catch (error) {
-    // A request that started now wouldn't find the person either.
-    if (error instanceof TransientError || error instanceof PermanentError) return 'nobody';
-    throw error;
-  }
+  // If the lookup fails, a request that started now wouldn't find the person either.
+  const found = await unlessRefusedOrTransient(findExternal(email, isMemberNeeded));
+  return found === undefined ? 'nobody' : 'slack-message';
 }
 
 function slackContactMethod(slack: SlackLookup | undefined, channelTeam: SlackTeamId | undefined): ContactMethod {

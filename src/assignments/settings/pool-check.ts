@@ -1,5 +1,5 @@
 import type { AccountId } from '../../base/shared/brand';
-import { TransientError } from '../../base/shared/errors';
+import { unlessTransient } from '../../base/shared/errors';
 import { checkEach, type DefinitionFaults, faultIf } from '../../base/shared/faults';
 import { isSameName, normalizeText } from '../../base/shared/names';
 import { alongside } from '../../base/shared/parallel';
@@ -134,13 +134,10 @@ async function fetchChannelProblem(
   deliveryTargets: SettingsDeps['deliveryTargets'],
   channel: NonNullable<PoolDraft['channel']>,
 ): Promise<string | undefined> {
-  try {
-    const target = await deliveryTargets.inspect({ mode: 'channel', workspace: channel.workspace, channel });
-    return !target.ok && target.error.at === 'channel' ? target.error.problem : undefined;
-  } catch (error) {
-    if (error instanceof TransientError) return undefined;
-    throw error;
-  }
+  const target = await unlessTransient(
+    deliveryTargets.inspect({ mode: 'channel', workspace: channel.workspace, channel }),
+  );
+  return target?.ok === false && target.error.at === 'channel' ? target.error.problem : undefined;
 }
 
 const keepsChannel = ({ channel }: PoolDraft, existing: Pool | undefined): boolean =>

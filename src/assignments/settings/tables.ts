@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod/mini';
 import { type Answer, answered, refused, refusedFor } from '../../base/shared/answer';
-import { TransientError } from '../../base/shared/errors';
+import { unlessTransient } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import { cutIssues } from '../../base/shared/parse';
 import { err } from '../../base/shared/result';
@@ -140,12 +140,7 @@ export async function refreshUnlessDown(
   tables: SettingsDeps['tables'],
   space: RoutedSpace,
 ): Promise<readonly RoutingRule[] | undefined> {
-  try {
-    return await tables.refreshValues(space);
-  } catch (error) {
-    if (error instanceof TransientError) return undefined;
-    throw error;
-  }
+  return await unlessTransient(tables.refreshValues(space));
 }
 
 /** The calls for the editor of a space's routing rules. */

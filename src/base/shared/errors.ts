@@ -121,6 +121,19 @@ export async function unlessRefused<T>(call: Promise<T>): Promise<T | undefined>
   }
 }
 
+/** Returns undefined if the call fails in a way that a retry could fix, such as an outage. Still throws on a refusal. */
+export async function unlessTransient<T>(call: Promise<T>): Promise<T | undefined> {
+  try {
+    return await call;
+  } catch (error) {
+    if (error instanceof TransientError) return undefined;
+    throw error;
+  }
+}
+
+export const unlessRefusedOrTransient = <T>(call: Promise<T>): Promise<T | undefined> =>
+  unlessRefused(unlessTransient(call));
+
 /** Confluence is optional: the site doesn't have it, or no admin has connected Baton to it. */
 export class NotConnectedError extends PermanentError {
   constructor() {

@@ -3,7 +3,7 @@ import { APP_COMMAND } from '../../base/app-names';
 import type { ChangeLogPorts } from '../../base/runtime/change-log';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import type { AccountId, Administrator } from '../../base/shared/brand';
-import { PermanentError, TransientError } from '../../base/shared/errors';
+import { unlessRefusedOrTransient } from '../../base/shared/errors';
 import { ok } from '../../base/shared/result';
 import type { WorkspaceMaintenance } from '../../messaging/bridge/workspace-maintenance';
 import type { Connections } from '../../messaging/workspaces/connections';
@@ -51,13 +51,8 @@ export function createSetupCalls(deps: Deps) {
   }
 
   async function fetchSlackName(pair: SlackPair): Promise<string | undefined> {
-    try {
-      const member = await people.fetchMember(pair);
-      return member?.fullName ?? member?.name;
-    } catch (error) {
-      if (error instanceof TransientError || error instanceof PermanentError) return undefined;
-      throw error;
-    }
+    const member = await unlessRefusedOrTransient(people.fetchMember(pair));
+    return member?.fullName ?? member?.name;
   }
 
   /** Says whether Baton can find the admin in Slack. If it can't, names the installer, who may be the same person. */

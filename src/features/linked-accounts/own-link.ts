@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, refused } from '../../base/shared/answer';
-import { TransientError } from '../../base/shared/errors';
+import { unlessTransient } from '../../base/shared/errors';
 import { namesMatch } from '../../site/people/core/identity';
 import type { Link, SlackMember, SlackPair } from '../../site/people/core/model';
 import type { LinkCodes } from '../../site/people/link-codes';
@@ -41,12 +41,7 @@ export function createOwnLinkCalls({ people, connections }: Deps) {
   }
 
   async function tryFetchMember(pair: SlackPair): Promise<SlackMember | undefined> {
-    try {
-      return await people.fetchMember(pair);
-    } catch (error) {
-      if (error instanceof TransientError) return undefined;
-      throw error;
-    }
+    return await unlessTransient(people.fetchMember(pair));
   }
 
   return {

@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import type { Clock, Store } from '../../base/ports';
 import { createCache } from '../../base/runtime/cache';
 import type { SlackTeamId } from '../../base/shared/brand';
-import { TransientError } from '../../base/shared/errors';
+import { unlessTransient } from '../../base/shared/errors';
 import { textKey } from '../../base/shared/names';
 import type { SlackClient } from '../../clients/slack/client';
 import { type FoundChannel, foundChannelSchema, toFoundChannel } from './channels';
@@ -64,13 +64,9 @@ async function fetchOwnChannels(workspace: Workspace): Promise<readonly FoundCha
     const { items, cursor } = await workspace.client.listOwnChannels();
     return { channels: items.flatMap(toFoundChannel), isLast: cursor === undefined };
   }
-  try {
-    return (await cacheOf(workspace).getOrLoad(`slack-channels:${workspace.team}:own`, fetchPage, OWN_CACHED_MS))
-      .channels;
-  } catch (error) {
-    if (error instanceof TransientError) return [];
-    throw error;
-  }
+  const key = `slack-channels:${workspace.team}:own`;
+  const page = await unlessTransient(cacheOf(workspace).getOrLoad(key, fetchPage, OWN_CACHED_MS));
+  return page?.channels ?? [];
 }
 
 async function loadCachedPages(workspace: Workspace): Promise<readonly Page[] | undefined> {

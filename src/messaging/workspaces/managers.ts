@@ -1,5 +1,5 @@
 import { type AccountId, type SlackTeamId, toSlackUserId } from '../../base/shared/brand';
-import { PermanentError, TransientError } from '../../base/shared/errors';
+import { unlessRefusedOrTransient } from '../../base/shared/errors';
 import { isSameName } from '../../base/shared/names';
 import { inSequence } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
@@ -31,10 +31,6 @@ type ManagerResult = Result<
 export type Managers = ReturnType<typeof createManagers>;
 
 const SINGLE_USER_ID = /^[UW][A-Z0-9]+$/;
-
-function ignoreFailure(error: unknown): undefined {
-  if (!(error instanceof TransientError || error instanceof PermanentError)) throw error;
-}
 
 /** Reads managers from Slack profiles, which needs the optional scope `users.profile:read`. */
 export function createManagers({ connections, clientOf, directory, people }: Deps) {
@@ -69,12 +65,12 @@ export function createManagers({ connections, clientOf, directory, people }: Dep
 
   return {
     fetchManager: async (account: AccountId, fieldName: string): Promise<ManagerResult> =>
-      (await fetchManager(account, fieldName).catch(ignoreFailure)) ?? err('manager-unknown'),
+      (await unlessRefusedOrTransient(fetchManager(account, fieldName))) ?? err('manager-unknown'),
 
     /** The profile fields that hold a person, in the workspaces that answer. */
     async fields(): Promise<readonly SlackProfileField[]> {
       const lists = await inSequence(await loadUsableConnections(), (connection) =>
-        clientOf(connection).fetchPersonFields().catch(ignoreFailure),
+        unlessRefusedOrTransient(clientOf(connection).fetchPersonFields()),
       );
       return lists.flatMap((fields) => fields ?? []);
     },

@@ -2,7 +2,7 @@ import type { Store } from '../../../base/ports';
 import { type AuditEntry, auditKey } from '../../../base/runtime/audit';
 import { type ComparedLine, comparedCharsOf, type VersionComparer } from '../../../base/runtime/change-log';
 import { toDefinitionId } from '../../../base/shared/brand';
-import { PermanentError, TransientError } from '../../../base/shared/errors';
+import { unlessRefusedOrTransient } from '../../../base/shared/errors';
 import { lazily } from '../../../base/shared/lazily';
 import { isSameJson } from '../../../base/shared/same-json';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
@@ -79,10 +79,6 @@ export function toComparedLine({ what, before, after }: Difference, fields: Name
 
 /** The log stays readable while Jira is down. It then has the IDs of fields. */
 async function fetchFieldNames(jira: ChangeDeps['jira']): Promise<NamesByField> {
-  try {
-    return new Map((await jira.fetchFields()).map(({ id, name }) => [id, name]));
-  } catch (error) {
-    if (error instanceof TransientError || error instanceof PermanentError) return NO_FIELDS;
-    throw error;
-  }
+  const fields = await unlessRefusedOrTransient(jira.fetchFields());
+  return fields === undefined ? NO_FIELDS : new Map(fields.map(({ id, name }) => [id, name]));
 }

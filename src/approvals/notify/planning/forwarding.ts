@@ -1,6 +1,6 @@
 import { type AccountId, accountsAmong, type PersonId } from '../../../base/shared/brand';
 import { SKIP_CACHE } from '../../../base/shared/durations';
-import { PermanentError } from '../../../base/shared/errors';
+import { unlessRefused } from '../../../base/shared/errors';
 import { DEACTIVATED } from '../../../messaging/core/digest/digest';
 import { type Notification, ownTopicOf, type PlannedNotification } from '../../../messaging/core/model';
 import type { Snapshot } from '../../../messaging/core/notifier';
@@ -85,13 +85,8 @@ async function findStandIns(deps: Deps, approval: Approval, reader: PersonId): P
 /** If Jira refuses the lookup, no one counts as deactivated. */
 async function findDeactivated({ profiles }: Deps, people: readonly PersonId[]): Promise<readonly PersonId[]> {
   const accounts = accountsAmong(people);
-  try {
-    const active = await profiles.fetchActiveStatus(accounts, SKIP_CACHE);
-    return accounts.filter((id) => active.get(id) !== true);
-  } catch (error) {
-    if (error instanceof PermanentError) return [];
-    throw error;
-  }
+  const active = await unlessRefused(profiles.fetchActiveStatus(accounts, SKIP_CACHE));
+  return active === undefined ? [] : accounts.filter((id) => active.get(id) !== true);
 }
 
 const asksStandIn = (approval: Approval, notice: PlannedNotification): boolean =>

@@ -1,6 +1,6 @@
 import { type RefusedAnswer, refused } from '../../../base/shared/answer';
 import type { Administrator } from '../../../base/shared/brand';
-import { PermanentError, TransientError } from '../../../base/shared/errors';
+import { unlessRefusedOrTransient } from '../../../base/shared/errors';
 import { CONNECT_CONFLUENCE } from '../../../base/shared/known-states';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
@@ -62,21 +62,16 @@ export async function suggestTrialSubjects(
 ): Promise<TrialSuggestion> {
   const jql = `reporter = "${accountId}" ORDER BY created DESC`;
   const cql = `creator = "${accountId}" ORDER BY created DESC`;
+  // One product's failure must not cost the other's suggestion.
   const [inJira, isConnected] = await Promise.all([
-    jira.searchWorkItems({ jql, fields: ['summary'], limit: 1, as: 'asUser' }).catch(asUnknown),
-    confluence.isConnected().catch(asUnknown),
+    unlessRefusedOrTransient(jira.searchWorkItems({ jql, fields: ['summary'], limit: 1, as: 'asUser' })),
+    unlessRefusedOrTransient(confluence.isConnected()),
   ]);
   // If Confluence fails to answer, a test on a page is all the more useful.
   const hasConfluence = isConnected !== false;
   const inConfluence = hasConfluence
-    ? await confluence.searchPagesAsUser({ cql, limit: 1 }).catch(asUnknown)
+    ? await unlessRefusedOrTransient(confluence.searchPagesAsUser({ cql, limit: 1 }))
     : undefined;
   const page = inConfluence?.pages[0];
   return { key: inJira?.items[0]?.key, pageUrl: page && siteUrl && `${siteUrl}${page.url}`, hasConfluence };
-}
-
-/** One product's failure must not cost the other's suggestion. */
-function asUnknown(error: unknown): undefined {
-  if (error instanceof PermanentError || error instanceof TransientError) return undefined;
-  throw error;
 }

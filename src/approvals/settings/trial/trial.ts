@@ -3,7 +3,7 @@ import type { Ports } from '../../../base/ports';
 import { type Answer, answered, refused } from '../../../base/shared/answer';
 import { type AccountId, toApprovalId } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
-import { TransientError } from '../../../base/shared/errors';
+import { unlessTransient } from '../../../base/shared/errors';
 import { call, requestId } from '../../../features/call';
 import { loadProgress, saveProgress } from '../../../features/get-started/progress';
 import { type ReasonTexts, toNoticeView } from '../../../features/history/view';
@@ -106,11 +106,7 @@ export function createTrialCalls(deps: Deps) {
   /** An outage of the previous test's product must not stop a test in the other one. That test then stays open. */
   async function tryToCancel(previous: StoredApproval, by: AccountId, request: string): Promise<void> {
     const cause = { id: `trial:${request}`, correlation, present: previous.state.subject };
-    try {
-      await deps.upkeep.handle(previous, { type: 'cancel', by: { id: by } }, cause);
-    } catch (error) {
-      if (!(error instanceof TransientError)) throw error;
-    }
+    await unlessTransient(deps.upkeep.handle(previous, { type: 'cancel', by: { id: by } }, cause));
   }
 
   return {

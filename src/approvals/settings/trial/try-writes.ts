@@ -1,4 +1,4 @@
-import { PermanentError, TransientError } from '../../../base/shared/errors';
+import { unlessRefusedOrTransient } from '../../../base/shared/errors';
 import type { Effect, SubjectState } from '../../../site/subjects/core/model';
 import { sentences, warningText } from '../../../site/subjects/core/writes/obstacle-words';
 import { dependsOnStatus } from '../../../site/subjects/core/writes/obstacles';
@@ -34,7 +34,8 @@ export async function tryWrites(
     ...trialsOf('approved', onApproved, state),
     ...trialsOf('rejected', onRejected, state),
   ];
-  const found = await subjects.diagnose(state.subject, trials).catch(asUnknown);
+  // The rest of the test is useful without this part.
+  const found = await unlessRefusedOrTransient(subjects.diagnose(state.subject, trials));
   const [product, noun] = state.subject.kind === 'page' ? ['Confluence', 'page'] : ['Jira', 'work item'];
   if (found === undefined)
     return { summary: `${product} didn’t tell Baton what it may change. Run the test again.`, lines: [] };
@@ -91,10 +92,4 @@ function actionWords(action: Effect, { content }: SubjectState): string {
     case 'comment':
       return 'add a comment';
   }
-}
-
-/** The rest of the test is useful without this part. */
-function asUnknown(error: unknown): undefined {
-  if (error instanceof PermanentError || error instanceof TransientError) return undefined;
-  throw error;
 }

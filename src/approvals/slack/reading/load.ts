@@ -1,7 +1,7 @@
 import type { ModalView } from '@slack/types';
 import type { Ports } from '../../../base/ports';
 import { accountsAmong, type PersonId } from '../../../base/shared/brand';
-import { TransientError } from '../../../base/shared/errors';
+import { unlessTransient } from '../../../base/shared/errors';
 import { entryOf } from '../../../base/shared/parse';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { firstKnownZone } from '../../../base/time/instant';
@@ -61,9 +61,7 @@ export async function loadDialog(
 ): Promise<Result<ModalView, RefusedClick>> {
   const allowed = await checkDetailsAccess(stored.state, click, deps);
   if (!allowed.ok) return allowed;
-  const current = await deps.upkeep.readAndRefresh(stored).catch((error: unknown) => {
-    if (!(error instanceof TransientError)) throw error;
-  });
+  const current = await unlessTransient(deps.upkeep.readAndRefresh(stored));
   // `current.state` is the subject as just read, and `current.stored` is the approval after that read.
   if (current?.state === undefined) return err(unreadable(stored.state));
 

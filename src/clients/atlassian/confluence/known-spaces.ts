@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
 import { createCache } from '../../../base/runtime/cache';
 import { DAY_MS } from '../../../base/shared/durations';
-import { TransientError } from '../../../base/shared/errors';
+import { unlessTransient } from '../../../base/shared/errors';
 
 export const spaceNames = z.object({ name: z.optional(z.string()), key: z.string() });
 export type SpaceNames = z.output<typeof spaceNames>;
@@ -23,15 +23,11 @@ export function createKnownSpaces(deps: Parameters<typeof createCache>[0]): Know
     const keyInAddress = /^\/spaces\/([^/]+)/.exec(path)?.[1];
     if (keyInAddress === undefined) return read();
     const key = `known-space:${createHash('sha256').update(`${spaceId} ${keyInAddress}`).digest('hex')}`;
-    const [known] = (await cache.get([key]).catch(ignoreOutage)) ?? [];
+    // A page can be read without the cache.
+    const [known] = (await unlessTransient(cache.get([key]))) ?? [];
     if (known !== undefined) return known;
     const space = await read();
-    if (space !== undefined) await cache.put([[key, space]]).catch(ignoreOutage);
+    if (space !== undefined) await unlessTransient(cache.put([[key, space]]));
     return space;
   };
-}
-
-/** A page can be read without the cache. */
-function ignoreOutage(error: unknown): undefined {
-  if (!(error instanceof TransientError)) throw error;
 }

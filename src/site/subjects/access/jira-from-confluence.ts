@@ -1,6 +1,6 @@
 import type { ProductApi } from '../../../base/ports';
 import type { AccountId } from '../../../base/shared/brand';
-import { PermanentError } from '../../../base/shared/errors';
+import { unlessRefused } from '../../../base/shared/errors';
 import { inParallelUpTo, MANY_AT_ONCE } from '../../../base/shared/parallel';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { WorkItem } from '../../../clients/atlassian/jira/work-items';
@@ -26,12 +26,7 @@ export function createViewerReads(
   jira: Jira,
 ): Pick<Jira, 'fetchWorkItemAsUser' | 'fetchWorkItemsAsUser'> {
   async function ifVisible(item: WorkItem | undefined): Promise<WorkItem | undefined> {
-    try {
-      return item !== undefined && (await jira.mayView(item.key, viewer)) ? item : undefined;
-    } catch (error) {
-      if (error instanceof PermanentError) return undefined;
-      throw error;
-    }
+    return item !== undefined && (await unlessRefused(jira.mayView(item.key, viewer))) ? item : undefined;
   }
 
   return {

@@ -1,6 +1,6 @@
 import { type AccountId, isExternal, type PersonId } from '../../../base/shared/brand';
 import { SKIP_CACHE } from '../../../base/shared/durations';
-import { PermanentError } from '../../../base/shared/errors';
+import { unlessRefused } from '../../../base/shared/errors';
 import { err, ok } from '../../../base/shared/result';
 import type { AccountKinds } from '../../../clients/atlassian/jira/people';
 import type { Profiles } from '../../people/profiles';
@@ -47,12 +47,8 @@ export function createRights({ access, profiles }: Deps) {
 
   /** Returns undefined if Jira refuses to answer. */
   async function isActive(id: AccountId, kinds?: AccountKinds): Promise<boolean | undefined> {
-    try {
-      return (await profiles.fetchActiveStatus([id], SKIP_CACHE, kinds)).get(id) === true;
-    } catch (error) {
-      if (error instanceof PermanentError) return undefined;
-      throw error;
-    }
+    const statuses = await unlessRefused(profiles.fetchActiveStatus([id], SKIP_CACHE, kinds));
+    return statuses === undefined ? undefined : statuses.get(id) === true;
   }
 
   /** An outsider is an approver who may decide without access to the subject, and can be a portal customer. */

@@ -1,4 +1,4 @@
-import { PermanentError } from '../../../base/shared/errors';
+import { unlessRefused } from '../../../base/shared/errors';
 import { checkProject, checkSpace } from '../../../base/shared/shapes';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
@@ -18,10 +18,7 @@ export async function findSpace(
   value: string,
 ): Promise<(FoundSpace & { readonly name: string }) | undefined> {
   const ask = (wanted: string) =>
-    (kind === 'page' ? confluence.findSpace(by, wanted) : jira.fetchProject(wanted)).catch((error: unknown) => {
-      if (error instanceof PermanentError) return undefined;
-      throw error;
-    });
+    unlessRefused(kind === 'page' ? confluence.findSpace(by, wanted) : jira.fetchProject(wanted));
   if (by === 'id') return ask(value);
   // A condition can hold any text, in any letter case.
   const check = kind === 'page' ? checkSpace : checkProject;
