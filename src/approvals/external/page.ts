@@ -19,14 +19,14 @@ import { CHANGED_SINCE, decidedText } from '../core/words';
 import { abstentionNotes } from '../notify/words/abstention';
 import { answerNotes } from '../notify/words/answer-notes';
 import { deadlineZoneOf, shownDeadline } from '../notify/words/due';
-import { outcomeLabelOf, voidTextOf } from '../notify/words/status';
+import { OUTCOME_SENTENCES, outcomeLabelOf, voidTextOf } from '../notify/words/status';
 import { decisionFields } from './decision-form';
 import { hiddenFields, renderTypedText, sharedForm, type UnsavedForm } from './form';
 import { type ExternalPageContext, letterhead, toPage } from './layout';
 import type { LinkState, OpenLinkState } from './link-state';
 import { ownQuestions, questionFields, questionRecipientName } from './questions';
 import { ownEarlierComment, renderBackground, renderDecisions, renderReply } from './so-far';
-import { AFTER, ASKED_AGAIN_LATER, AWAITED, STILL_OPEN } from './words';
+import { ASKED_AGAIN_LATER, AWAITED, STILL_OPEN } from './words';
 
 /** The two main pages behind an external approver's link: before their decision, and after it. */
 
@@ -143,7 +143,7 @@ function whatFollows(approval: Approval, used: UsedLinkState): string {
   if (voidText !== undefined) return voidText;
   return decidingStateOf(approval, AS_RECORDED).state === 'provisional'
     ? `${outcomeLabelOf(approval)}, final as of ${mailTime(approval.finalAt, deadlineZoneOf(approval, used.step))}.`
-    : AFTER[approval.status];
+    : OUTCOME_SENTENCES[approval.status];
 }
 
 function whatIsAwaited(approval: PendingApproval, { step, person }: UsedLinkState): string {

@@ -144,13 +144,6 @@ export const AWAITED: Record<AwaitedTask, string> = {
   'lift-hold': STILL_OPEN,
 };
 
-export const AFTER: Record<ApprovalOutcome, string> = {
-  approved: 'The approval is complete.',
-  rejected: 'The approval is rejected.',
-  expired: 'The approval has expired.',
-  cancelled: 'The approval was cancelled.',
-};
-
 /** `at` is the field where the error is shown. */
 export type ExternalFormFault = { readonly at: 'comment' | 'options' | 'question' | 'form'; readonly text: string };
 

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { capitalize } from '../../base/shared/format';
 import type { TextWithPeople } from '../../base/shared/text/with-people';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
 import type { ApprovedContent } from '../core/content/approved';
@@ -36,9 +37,7 @@ export function valueLines({
   omitted,
 }: Pick<ApprovedContent, 'values' | 'omitted'>): readonly TextWithPeople[] {
   return [
-    ...values.map((value) => `${capitalized(nameOf(value))}: ${toSingleLine(value.text)}`),
+    ...values.map((value) => `${capitalize(nameOf(value))}: ${toSingleLine(value.text)}`),
     ...(omitted === undefined ? [] : [`Values left out for lack of space: ${omitted}`]),
   ].map(splitAtPeople);
 }
-
-const capitalized = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);

@@ -10,6 +10,7 @@ import type { Approval } from '../core/model';
 import { heldRolesIn, rolesInDefinition } from '../core/steps/person-references';
 import { LONGEST_CHECK_INTERVAL_MS } from '../core/turns/check-times';
 import type { Definitions } from '../definition/definitions';
+import type { ApprovalPage } from './list-queries';
 import { type ApprovalQueries, approvalCodec } from './store';
 
 type Deps = {
@@ -19,8 +20,6 @@ type Deps = {
   definitions: Pick<Definitions, 'list'>;
 };
 
-/** With a cursor, more open approvals remain to be searched, even if this page is empty. */
-type ApprovalPage = { readonly approvals: readonly Approval[]; readonly cursor?: string };
 type ApprovalPredicate = (approval: Approval) => boolean;
 type Position = { readonly list: 'stuck' | 'open'; readonly cursor?: string };
 

@@ -1,7 +1,8 @@
 import * as z from 'zod/mini';
+import { optionalText, optionalTrue } from '../../base/runtime/schema-parts';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { ASSIGN_OBSTACLES, OBSTACLES, PROGRESSES } from '../core/codes';
-import { account, change, departure, flag, instant, maybeAccount, maybeText, why } from './common-schema';
+import { account, change, departure, instant, maybeAccount, why } from './common-schema';
 import { brief, type demand, routing, type sla } from './routing-schema';
 import { release, search } from './search-schema';
 import { urgent, yes } from './urgent-schema';
@@ -29,19 +30,19 @@ const item = z.object({
   updatedAt: instant,
   assignee: maybeAccount,
   /** The id of its status. Only in format 2 and earlier, it is missing until the next read. */
-  status: maybeText,
+  status: optionalText,
   /** Derived from the status only, without the flag. */
   progress: z.enum(PROGRESSES),
-  isFlagged: flag,
+  isFlagged: optionalTrue,
   /** The work item itself is archived. Only a read shows that. */
-  isArchived: flag,
+  isArchived: optionalTrue,
   /** The id of its security level. */
-  security: maybeText,
+  security: optionalText,
   /**
    * For message templates only, as of Jira's time `at`. Each read sets it, and so does an event that changes it.
    * Only in format 2 and earlier, it is missing until then.
    */
-  display: z.optional(z.object({ priority: maybeText, type: maybeText, at: instant })),
+  display: z.optional(z.object({ priority: optionalText, type: optionalText, at: instant })),
 });
 
 /**
@@ -52,18 +53,18 @@ export const how = z.enum(['accepted', 'automatic', 'chosen', 'taken-over', 'tak
 
 /** The holder's time to start. Once it `isOverdue`, the clock counts the time until the lead is told. */
 const startClock = z.discriminatedUnion('type', [
-  z.object({ type: z.literal('running'), dueAt: instant, isOverdue: flag }),
+  z.object({ type: z.literal('running'), dueAt: instant, isOverdue: optionalTrue }),
   /**
    * The work item is waiting for others, or its rule says "not yet". The wait may end without an event at `recheckAt`.
    */
   z.object({
     type: z.literal('stopped'),
     minutesLeft: z.number(),
-    isOverdue: flag,
+    isOverdue: optionalTrue,
     notYet: z.optional(z.object({ recheckAt: z.optional(instant) })),
   }),
   /** The work has started, or the lead has been told. */
-  z.object({ type: z.literal('ended'), isOverdue: flag }),
+  z.object({ type: z.literal('ended'), isOverdue: optionalTrue }),
 ]);
 
 const holder = z.object({
@@ -75,17 +76,17 @@ const holder = z.object({
   from: maybeAccount,
   why: z.optional(why),
   /** The pool from which Baton chose the holder. */
-  pool: maybeText,
+  pool: optionalText,
   /** The round of the message that the holder accepted or was notified by. */
   round: z.optional(z.number()),
   /** Only for a holder who got no offer, because their message has to show these facts instead. */
   brief: z.optional(brief),
   /** Baton gave the holder the work item without an offer, because it was reopened. */
-  isReopened: flag,
+  isReopened: optionalTrue,
   startClock: z.optional(startClock),
   yes: z.optional(yes),
   /** A person passed the work on to the holder or their pool, so it wasn't Baton's own choice. */
-  isPassedOn: flag,
+  isPassedOn: optionalTrue,
   /** Another pool's rule, or a new on-call rule, matches the work item now. `round` is the message that said so. */
   belongsTo: z.optional(
     z.object({
@@ -93,9 +94,9 @@ const holder = z.object({
       poolName: z.string(),
       round: z.number(),
       change,
-      isOnCall: flag,
+      isOnCall: optionalTrue,
       /** The on-call rule asks the pool that has the work already. */
-      isOwnPool: flag,
+      isOwnPool: optionalTrue,
       /** When that rule's time to accept ends. */
       dueAt: instant,
     }),
@@ -105,7 +106,7 @@ const holder = z.object({
   /** When the holder's absence starts or ends, or the lead is due to be notified of it. */
   absenceCheckAt: z.optional(instant),
   /** The work has stopped waiting or being blocked, and the router hasn't looked at it since. */
-  isResumed: flag,
+  isResumed: optionalTrue,
   /**
    * Set by a hand-over: the rule and the explanation that apply again if the holder keeps the work item. It can outlast
    * the search, until the router's next run restores them.
@@ -127,28 +128,28 @@ const ask = z.object({
   kind: z.enum(['offer', 'assigned', 'suggestion', 'escalation', 'misplaced', 'relieved']),
   round: z.number(),
   to: account,
-  bundle: maybeText,
+  bundle: optionalText,
   /** The chosen person was a backup for the person on call. */
-  isBackup: flag,
+  isBackup: optionalTrue,
   /** The recipient answered or got the work item, so they know that the ask is over. */
-  isAnswered: flag,
+  isAnswered: optionalTrue,
   /** The recipient accepted this offer. Only in format 2 and earlier, an accepted offer can lack it. */
-  isAccepted: flag,
+  isAccepted: optionalTrue,
   declinedAt: z.optional(instant),
   /** The offer moved on because the recipient's shift had ended. */
-  isShiftOver: flag,
+  isShiftOver: optionalTrue,
   /** The offer moved on because the time to accept ran out. Only in format 2 and earlier, such an offer lacks it. */
-  isTimedOut: flag,
+  isTimedOut: optionalTrue,
   /** The offer repeats or widens an on-call question. */
-  isPage: flag,
+  isPage: optionalTrue,
   /** The offer was made for urgent work. Its recipient can say yes until someone else has. */
-  isUrgent: flag,
+  isUrgent: optionalTrue,
   /** A newer message asks the same person the same. */
-  isRepeated: flag,
+  isRepeated: optionalTrue,
   /** The change that ended the ask. */
   endedBy: z.optional(change),
   /** For misplaced work, the pool that it belongs to. */
-  pool: maybeText,
+  pool: optionalText,
 });
 
 const assignObstacle = z.optional(z.enum(ASSIGN_OBSTACLES));
@@ -162,15 +163,15 @@ const write = z.object({
   /** Why Jira last refused it, if Baton has found a cause. Cleared when it is done. */
   obstacle: assignObstacle,
   /** Set with `done` if Baton only found that Jira shows the holder. A person may have made that change. */
-  isFound: flag,
+  isFound: optionalTrue,
   /** The assignees that the write may replace (null means unassigned). Any other assignee was chosen by a person. */
   replaces: z.array(z.nullable(account)),
   /** The correlation ID of the event behind a write that has to wait. */
-  correlation: maybeText,
+  correlation: optionalText,
 });
 
 /** Set if Jira refused to write the assignee. Its explanation is only for people who can open the work item. */
-export const refusal = z.optional(z.object({ explanation: maybeText, obstacle: assignObstacle }));
+export const refusal = z.optional(z.object({ explanation: optionalText, obstacle: assignObstacle }));
 
 /**
  * Why Baton ended a search or a suggestion without a new holder. `hidden`: Baton cannot see the work item. `shadow`:
@@ -212,10 +213,10 @@ const mirrored = {
   item,
   siteUrl: z.string(),
   /** Set if the work hasn't started although its status is past to-do. `status` is the one that it arrived in. */
-  unstarted: z.optional(z.object({ status: maybeText })),
+  unstarted: z.optional(z.object({ status: optionalText })),
   /** Missing until the router's first read. */
   attention: z.optional(attention),
-  closed: z.optional(z.object({ at: instant, by: maybeAccount, isDeleted: flag })),
+  closed: z.optional(z.object({ at: instant, by: maybeAccount, isDeleted: optionalTrue })),
 };
 
 /**
@@ -231,16 +232,16 @@ const matching = {
       table: z.number(),
       /** The index of the rule that selected the pool, if one did. Only in format 2 and earlier, `pool` comes alone. */
       rule: z.optional(z.number()),
-      pool: maybeText,
+      pool: optionalText,
       checksums: z.record(z.string(), z.string()),
     }),
   ),
   /** The sequence of the latest `assignment.resolved`, whose audit entry lists the candidates. */
   explainedAt: z.optional(z.number()),
   /** The work item was routed in another space, so its Jira property must still be kept up to date. */
-  wasRouted: flag,
+  wasRouted: optionalTrue,
   /** The work item had no rule yet, or was deferred, when routing stopped. It resumes when routing does. */
-  wasDeferred: flag,
+  wasDeferred: optionalTrue,
   /** Set once the work has been for the person on call. It belongs to the work item, and outlasts every search. */
   urgent: z.optional(urgent),
 };
@@ -290,9 +291,9 @@ const messages = {
   /** The most recent messages, oldest first. */
   asks: z.array(ask),
   /** The work item's key or title has changed since it first appeared in a message. */
-  isRenamed: flag,
+  isRenamed: optionalTrue,
   /** Jira didn't say whether a chosen person may see the work item, so being chosen doesn't prove access. */
-  isAccessUnknown: flag,
+  isAccessUnknown: optionalTrue,
 };
 
 /**
@@ -305,7 +306,7 @@ const routerBacklog = {
     z.object({
       by: maybeAccount,
       /** The change was found by a search, not reported by an event. */
-      isFound: flag,
+      isFound: optionalTrue,
       /** When the latest transition was made that may have accepted an offer. A later one may have undone it. */
       transitionAt: z.optional(instant),
       assigned: z.optional(z.object({ at: instant, to: maybeAccount, by: maybeAccount })),
@@ -325,9 +326,9 @@ const routerBacklog = {
     }),
   ),
   /** The work has arrived, was passed on, or has stopped waiting. If the router finds it urgent, paging begins anew. */
-  mayNeedYes: flag,
+  mayNeedYes: optionalTrue,
   /** Set if a call to Jira failed, if Baton cannot see the work item, or if it waits for the site's share. */
-  postponed: z.optional(z.object({ since: instant, until: instant, isHidden: flag, isForShare: flag })),
+  postponed: z.optional(z.object({ since: instant, until: instant, isHidden: optionalTrue, isForShare: optionalTrue })),
 };
 
 export const assignment = z.object({

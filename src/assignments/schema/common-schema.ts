@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { optionalText } from '../../base/runtime/schema-parts';
 import { toAccountId } from '../../base/shared/brand';
 import { CHANGES, CHOICE_REASONS, DEPARTURES } from '../core/codes';
 
@@ -6,8 +7,6 @@ import { CHANGES, CHOICE_REASONS, DEPARTURES } from '../core/codes';
 
 export const account = z.pipe(z.string(), z.transform(toAccountId));
 export const maybeAccount = z.optional(account);
-export const maybeText = z.optional(z.string());
-export const flag = z.optional(z.literal(true));
 export const instant = z.number();
 /** Why Baton chose a person. */
 export const why = z.enum(CHOICE_REASONS);
@@ -15,4 +14,4 @@ export const why = z.enum(CHOICE_REASONS);
 export const departure = z.enum(DEPARTURES);
 
 /** A change that made Baton match the work item again. `priority` is the new one, if that is what changed. */
-export const change = z.object({ what: z.enum(CHANGES), at: instant, priority: maybeText });
+export const change = z.object({ what: z.enum(CHANGES), at: instant, priority: optionalText });

@@ -1,10 +1,11 @@
 import * as z from 'zod/mini';
+import { optionalText, optionalTrue } from '../../base/runtime/schema-parts';
 import { type Submission, submissionShape } from '../../base/runtime/submission';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { DEPARTURES, DRIFTS, EXCLUSIONS, OCCASIONS } from '../core/codes';
 import { REFUSALS } from '../core/command';
 import { escalation, how, refusal, withdrawal } from './assignment-schema';
-import { account, change, flag, instant, maybeAccount, maybeText, why } from './common-schema';
+import { account, change, instant, maybeAccount, why } from './common-schema';
 import { deferralEvents } from './deferral-schema';
 import { demand } from './routing-schema';
 import { authoredReasonShape, cause, search, searchRequest } from './search-schema';
@@ -28,8 +29,8 @@ export const enteredCommand = z.object({
   by: account,
   round: z.number(),
   to: maybeAccount,
-  pool: maybeText,
-  reason: maybeText,
+  pool: optionalText,
+  reason: optionalText,
   /** The Slack user who becomes `to` once their account has been looked up. */
   other: z.optional(z.object({ team: z.string(), user: z.string() })),
 });
@@ -38,9 +39,9 @@ export const enteredCommand = z.object({
 const clickCommand = z.object({
   ...enteredCommand.shape,
   /** The bundle whose message was clicked. */
-  clickedBundle: maybeText,
+  clickedBundle: optionalText,
   /** The bundle that notifies the new assignee. */
-  assigneeBundle: maybeText,
+  assigneeBundle: optionalText,
   /** How many of the bundle's work items refused the click at once. */
   leftOut: z.optional(z.number()),
 });
@@ -58,9 +59,9 @@ export const assignmentEvent = z.discriminatedUnion('type', [
     outcome: z.enum(['offered', 'assigned', 'suggested', 'shadow', 'waiting']),
     to: maybeAccount,
     why: z.optional(why),
-    isBackup: flag,
+    isBackup: optionalTrue,
     /** Set under an on-call rule, also if another person or no one was chosen. */
-    isOnCall: flag,
+    isOnCall: optionalTrue,
     occasions: z.optional(z.array(z.enum(OCCASIONS))),
     /** The details of the occasion `shift-end`. Only in format 2 and earlier, that occasion lacks them. */
     endedShift: z.optional(z.object({ who: account, at: instant })),
@@ -68,9 +69,9 @@ export const assignmentEvent = z.discriminatedUnion('type', [
     until: z.optional(instant),
     table: z.number(),
     rule: z.number(),
-    ruleName: maybeText,
+    ruleName: optionalText,
     pool: z.string(),
-    poolName: maybeText,
+    poolName: optionalText,
     alsoMatched: demand.shape.alsoMatched,
     skills: demand.shape.skills,
     /** Sorted with the best candidate first. */
@@ -82,7 +83,7 @@ export const assignmentEvent = z.discriminatedUnion('type', [
     change: z.optional(change),
   }),
   /** The work item was matched again after a change, and stays where it is. */
-  z.object({ type: z.literal('assignment.rechecked'), change, isNewTable: flag, isNewRule: flag }),
+  z.object({ type: z.literal('assignment.rechecked'), change, isNewTable: optionalTrue, isNewRule: optionalTrue }),
   /** Another pool's rule, or an on-call rule of its own pool, matches the work item now, and its holder is told. */
   z.object({
     type: z.literal('assignment.misplaced'),
@@ -90,7 +91,7 @@ export const assignmentEvent = z.discriminatedUnion('type', [
     pool: z.string(),
     poolName: z.string(),
     change,
-    isOwnPool: flag,
+    isOwnPool: optionalTrue,
   }),
   /**
    * Work that was assigned manually, before any rule assigned it, now falls under the matching rule. `to` keeps it, and
@@ -110,7 +111,7 @@ export const assignmentEvent = z.discriminatedUnion('type', [
     /** Only with `timed-out`: the offer didn't reach the person in time, so they didn't miss it. */
     isUndelivered: z.optional(z.literal(true)),
     by: maybeAccount,
-    reason: maybeText,
+    reason: optionalText,
     refusal,
   }),
   /** The holder was changed through Baton, or a person chose the first holder in Baton. */
@@ -129,7 +130,7 @@ export const assignmentEvent = z.discriminatedUnion('type', [
     others: z.optional(z.array(account)),
   }),
   /** A person removed the assignee, or ended the search, through Baton. */
-  z.object({ type: z.literal('assignment.released'), from: maybeAccount, by: account, reason: maybeText }),
+  z.object({ type: z.literal('assignment.released'), from: maybeAccount, by: account, reason: optionalText }),
   /** A person changed the assignee in Jira. `changedAt` is set if Baton learned of it late. */
   z.object({
     type: z.literal('assignment.overridden'),
@@ -138,7 +139,7 @@ export const assignmentEvent = z.discriminatedUnion('type', [
     by: maybeAccount,
     changedAt: z.optional(instant),
   }),
-  z.object({ type: z.literal('assignment.repaired'), cause: z.enum(DRIFTS), key: z.string(), pool: maybeText }),
+  z.object({ type: z.literal('assignment.repaired'), cause: z.enum(DRIFTS), key: z.string(), pool: optionalText }),
   /** `formerHolder` is set if another person moved the work item away from a holder whom Baton had chosen. */
   z.object({
     type: z.literal('assignment.withdrawn'),
@@ -149,19 +150,19 @@ export const assignmentEvent = z.discriminatedUnion('type', [
   z.object({
     type: z.enum(['assignment.started', 'assignment.blocked', 'assignment.stopped', 'assignment.closed']),
     by: maybeAccount,
-    isDeleted: flag,
+    isDeleted: optionalTrue,
     /** The work item now waits for others, or has come back from waiting. */
-    isWaiting: flag,
-    wasWaiting: flag,
+    isWaiting: optionalTrue,
+    wasWaiting: optionalTrue,
     /** Set once per holder, when work with a time to start has started. */
     isInTime: z.optional(z.boolean()),
   }),
   /** The holder `who` hasn't started in time. `to` is told: first the holder, and later the lead. */
   z.object({ type: z.literal('assignment.reminded'), who: account, to: account }),
   /** The holder is warned of an SLA. With `ruleName`, a lead is told of work that this rule keeps waiting. */
-  z.object({ type: z.literal('assignment.warned'), to: account, ruleName: maybeText }),
+  z.object({ type: z.literal('assignment.warned'), to: account, ruleName: optionalText }),
   /** An unanswered on-call question is repeated, or widened to one more person, who is from `pool`. */
-  z.object({ type: z.literal('assignment.paged'), to: account, isFirst: flag, pool: maybeText }),
+  z.object({ type: z.literal('assignment.paged'), to: account, isFirst: optionalTrue, pool: optionalText }),
   z.object({ type: z.literal('assignment.page-ended'), to: account }),
   /** A click failed its check. The audit entry leaves out `submission`. */
   z.object({
@@ -184,9 +185,9 @@ export const assignmentEvent = z.discriminatedUnion('type', [
 
 /** Stored with an event. Each pair holds the values before and after; `table` is the version of the rules. */
 export const eventContext = z.object({
-  pool: maybeText,
+  pool: optionalText,
   table: z.optional(z.number()),
-  via: maybeText,
+  via: optionalText,
   states: z.optional(z.tuple([z.string(), z.string()])),
   holders: z.optional(z.tuple([z.nullable(account), z.nullable(account)])),
   /** When the former holder got the work item. Set if that holder was adopted from Jira, which may leave no event. */

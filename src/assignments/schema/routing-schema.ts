@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
-import { account, flag, instant, maybeAccount, maybeText } from './common-schema';
+import { optionalText, optionalTrue } from '../../base/runtime/schema-parts';
+import { account, instant, maybeAccount } from './common-schema';
 
 /** What an assignment copies from its rule and its work item when the two are matched. */
 
@@ -15,11 +16,11 @@ export const routing = z.object({
   standIns: z.optional(z.array(account)),
   /** The next start or end of an absence that affects `standIns`. */
   standInsChangeAt: z.optional(instant),
-  isOnCall: flag,
+  isOnCall: optionalTrue,
   /** The rule can overrule a change of assignee in Jira. `takesBack` in `core/jira/observe.ts` has the exceptions. */
-  takesBack: flag,
+  takesBack: optionalTrue,
   /** Like `takesBack`, this and the following options are copied from the rule. See `table-schema.ts`. */
-  comments: flag,
+  comments: optionalTrue,
   startMinutes: z.optional(z.number()),
   /** Set only for on-call work, whose questions repeat at this interval. */
   acceptMinutes: z.optional(z.number()),
@@ -30,9 +31,9 @@ export const sla = z.object({ name: z.string(), dueAt: instant, goalMs: z.option
 
 /** The facts that an offer shows. The reporter's name is stored because looking it up would cost REST points. */
 export const brief = z.object({
-  priority: maybeText,
-  type: maybeText,
-  reporter: z.optional(z.object({ account, displayName: maybeText })),
+  priority: optionalText,
+  type: optionalText,
+  reporter: z.optional(z.object({ account, displayName: optionalText })),
   sla: z.optional(sla),
 });
 
@@ -46,7 +47,7 @@ export const demand = z.object({
   /** The reporter, if the rule excludes them. */
   excluded: maybeAccount,
   /** The id of the parent work item, if the rule prefers the parent's holder. */
-  parent: maybeText,
+  parent: optionalText,
   /**
    * `component:<name>` and `reporter:<account>`, if the rule prefers people familiar with the component or reporter.
    */

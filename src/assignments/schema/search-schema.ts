@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
+import { optionalText, optionalTrue } from '../../base/runtime/schema-parts';
 import { OBSTACLES } from '../core/codes';
-import { account, change, departure, flag, instant, maybeAccount, maybeText, why } from './common-schema';
+import { account, change, departure, instant, maybeAccount, why } from './common-schema';
 import { deferredPhase, waited } from './deferral-schema';
 import { demand, routing } from './routing-schema';
 
@@ -33,13 +34,13 @@ const phase = z.discriminatedUnion('type', [
     extendedFor,
     checkAt,
     /** The person was asked as part of the rotation, so their working hours don't matter. */
-    isByRota: flag,
+    isByRota: optionalTrue,
     /** The person is off duty, and keeps the offer only until a colleague can take it. */
-    isResting: flag,
+    isResting: optionalTrue,
     /** When the person's shift ends or ended, if that is before `until`. */
     shiftEndsAt: z.optional(instant),
     /** A colleague is on duty between the end of that shift and the person's return. */
-    mayMove: flag,
+    mayMove: optionalTrue,
   }),
   z.object({
     type: z.literal('suggested'),
@@ -88,12 +89,12 @@ export const cause = z.enum([
   'urgent',
 ]);
 /** A reason is passed on with the work item, so its author may differ from the actor. */
-export const authoredReasonShape = { reason: maybeText, writtenBy: maybeAccount };
+export const authoredReasonShape = { reason: optionalText, writtenBy: maybeAccount };
 /** The person who requested the search and the pool or person they named, or the change that led to it. */
 export const searchRequest = {
   by: maybeAccount,
   ...authoredReasonShape,
-  pool: maybeText,
+  pool: optionalText,
   to: maybeAccount,
   change: z.optional(change),
 };
@@ -125,17 +126,17 @@ const paging = z.object({
 export const release = z.object({
   at: instant,
   by: maybeAccount,
-  wasUnassigned: flag,
+  wasUnassigned: optionalTrue,
   /** They did so in Jira, not through Baton. */
-  isInJira: flag,
+  isInJira: optionalTrue,
   /** They were the assignee themselves. */
-  isByHolder: flag,
+  isByHolder: optionalTrue,
   /** The work had come to be for the person on call, who hadn't taken it over yet. */
-  wasForOnCall: flag,
+  wasForOnCall: optionalTrue,
   /** The work came with its assignee, and no rule was on for it at the router's first look. Cleared once it has one. */
-  hadNoRule: flag,
+  hadNoRule: optionalTrue,
   /** Baton didn't follow the work item after the removal. The lead's lists show the question, but it isn't sent. */
-  isOnlyListed: flag,
+  isOnlyListed: optionalTrue,
   /** When the lead is asked. The router sets it at its first look. */
   escalateAt: z.optional(instant),
 });
@@ -151,9 +152,9 @@ export const search = z.object({
   waited: z.optional(waited),
   paging: z.optional(paging),
   /** The lead has heard that the work item waits under "not yet", for an approval or for anything else. */
-  isApprovalReported: flag,
+  isApprovalReported: optionalTrue,
   /** The pool that was being asked before a rule deferred the work item. */
-  askedIn: z.optional(z.object({ pool: z.string(), isOnCall: flag })),
+  askedIn: z.optional(z.object({ pool: z.string(), isOnCall: optionalTrue })),
   /** The previous holder, who gets the work item back if they can take it. */
   formerHolder: maybeAccount,
   /** Holds `released` as a `take-back` search begins. It is restored if the matching rule doesn't take work back. */
@@ -172,9 +173,9 @@ export const search = z.object({
    */
   interrupted: z.optional(z.array(z.object({ who: account, minutesLeft: z.number() }))),
   /** `pool` is the rule's fallback pool, and Baton switched to it automatically. */
-  isFallback: flag,
+  isFallback: optionalTrue,
   /** A person chose `pool`. A hand-over to the next person has a `pool` too: the one that the work is in. */
-  isPoolChosen: flag,
+  isPoolChosen: optionalTrue,
   /** People who cannot see the work item in Jira. */
   hiddenFrom: z.optional(z.array(account)),
   /** The holder who left, for the cause `holder-gone`. Kept until the lead has been told who is next. */

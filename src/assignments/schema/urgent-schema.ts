@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
-import { flag, instant } from './common-schema';
+import { optionalTrue } from '../../base/runtime/schema-parts';
+import { instant } from './common-schema';
 
 /** What an assignment stores about work whose rule asks the person on call. `core/urgent/track.ts` keeps it current. */
 
@@ -25,7 +26,7 @@ export const urgent = z.object({
 export const yes = z.object({
   at: instant,
   /** The router has since seen that they weren't away, so an absence is news. */
-  wasPresent: flag,
+  wasPresent: optionalTrue,
   /** When their next absence begins. */
   leavesAt: z.optional(instant),
 });

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import type { EntityQuery, Store } from '../../base/ports';
 import { queryPages } from '../../base/runtime/paging';
+import { optionalText } from '../../base/runtime/schema-parts';
 import { StaleCursorError } from '../../base/shared/errors';
 import { asRecord } from '../../base/shared/parse';
 import { OPEN_LISTS, queryOf, RESTING, type ReviewScope } from './store';
@@ -10,13 +11,11 @@ import { OPEN_LISTS, queryOf, RESTING, type ReviewScope } from './store';
  * be stored and a later task can continue there, even if Forge's cursor has expired by then.
  */
 
-const maybeText = z.optional(z.string());
-
 /** A list of open assignments, or the part of it that is still to be read. */
 export const listToRead = z.object({
   /** `resting` is the part of `offered` whose people are off duty. */
   name: z.enum([...OPEN_LISTS, 'resting']),
-  scope: z.object({ pool: maybeText, space: maybeText, person: maybeText }),
+  scope: z.object({ pool: optionalText, space: optionalText, person: optionalText }),
   /** Whether the review reads the work items from Jira. */
   reads: z.optional(z.boolean()),
   position: z.optional(
@@ -25,7 +24,7 @@ export const listToRead = z.object({
       from: z.optional(z.number()),
       /** The sort key of the last row that was read. */
       reached: z.optional(z.number()),
-      cursor: maybeText,
+      cursor: optionalText,
     }),
   ),
 });

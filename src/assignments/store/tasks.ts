@@ -1,9 +1,8 @@
 import * as z from 'zod/mini';
+import { optionalText } from '../../base/runtime/schema-parts';
 import { clickedRow } from '../../base/runtime/submission';
 import { defineTask } from '../../base/runtime/task';
 import { LANES } from '../core/codes';
-
-const maybeText = z.optional(z.string());
 
 const routing = z.discriminatedUnion('type', [
   /** Runs the router on what is due, plus `ids`. `clicked` is a Slack message to redraw afterward. */
@@ -11,7 +10,7 @@ const routing = z.discriminatedUnion('type', [
   /** Has the router look again at the open work in a scope. With `reads`, it also compares that work with Jira. */
   z.object({
     type: z.literal('review-routing'),
-    scope: z.object({ pool: maybeText, space: maybeText, person: maybeText }),
+    scope: z.object({ pool: optionalText, space: optionalText, person: optionalText }),
     reads: z.optional(z.boolean()),
     /** When the change was made that asks for the review. The task can run hours later. */
     changedAt: z.optional(z.number()),
@@ -40,7 +39,7 @@ const routing = z.discriminatedUnion('type', [
     space: z.string(),
     what: z.enum(['changed', 'missed', 'assigned']),
     /** The search for changes keeps its cursor in the store instead. */
-    cursor: maybeText,
+    cursor: optionalText,
     /** When the previous page was read. */
     readAt: z.optional(z.number()),
   }),
@@ -49,7 +48,7 @@ const routing = z.discriminatedUnion('type', [
   /** Updates what Baton has copied from Jira about a space, or about a pool's groups. */
   z.object({
     type: z.literal('refresh-routing'),
-    scope: z.object({ pool: maybeText, space: maybeText }),
+    scope: z.object({ pool: optionalText, space: optionalText }),
     /** The pool's groups are counted first, and read only if their size has changed. */
     ifResized: z.optional(z.boolean()),
   }),

@@ -1,5 +1,6 @@
 import type { AccountId, ApprovalId, DefinitionId, ExternalId, SlackTeamId } from './brand';
-import type { InputIssue } from './errors';
+import { type InputIssue, InvalidInputError } from './errors';
+import { capitalize } from './format';
 
 /** A type as it arrives over JSON, with ids as plain strings. */
 export type Plain<T> = T extends AccountId | ExternalId | DefinitionId | ApprovalId | SlackTeamId
@@ -42,6 +43,12 @@ export function refusedFor(faults: readonly InputIssue[]): Extract<Answer<never>
   return { ...refused(toSentences(faults), faults[0]?.field), faults };
 }
 
+/** Answers invalid input with all of its faults, and rethrows any other error. */
+export function toRefusal(error: unknown): Answer<never> {
+  if (error instanceof InvalidInputError) return refusedFor(error.issues);
+  throw error;
+}
+
 /** Turns faults into sentences: `steps[0].approvers` reads as "Step 1, approvers". */
 export const toSentences = (faults: readonly Fault[]): string =>
   faults.map(({ field, problem }) => `${toLabel(field)} ${problem}.`).join(' ');
@@ -52,5 +59,5 @@ function toLabel(field: string): string {
     .replace(/\./g, ', ')
     .replace(/([a-z])([A-Z])/g, '$1 $2')
     .toLowerCase();
-  return words.charAt(0).toUpperCase() + words.slice(1);
+  return capitalize(words);
 }

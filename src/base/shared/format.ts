@@ -5,6 +5,8 @@ import { DAY_MS, HOUR_MS, MINUTE_MS } from './durations';
 export const plural = (count: number, one: string, other: string, format: (count: number) => string = String): string =>
   (count === 1 ? one : other).replace('#', format(count));
 
+export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
 export type ListStyle = {
   readonly conjunction?: 'and' | 'or';
   /** "A, B, and C" (the default) rather than "A, B and C". */

@@ -4,6 +4,11 @@ import { remembered } from './remembered';
 /** The last instant that a `Date` can hold. */
 export const NEVER: Instant = 8.64e15;
 
+export function earliestOf(times: readonly (Instant | undefined)[]): Instant | undefined {
+  const known = times.filter((at) => at !== undefined);
+  return known.length === 0 ? undefined : Math.min(...known);
+}
+
 /** Each takes about 30 KB of the function's memory. */
 const MAX_FORMATTERS = 200;
 

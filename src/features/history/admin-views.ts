@@ -1,4 +1,5 @@
 import { asSentTo } from '../../clients/slack/remedies';
+import { isLeftToChannel } from '../../messaging/core/arrival';
 import { channelRequestKey } from '../../messaging/core/keys';
 import { NOT_ASKED, type Notification, type SlackMessage, type Transcript } from '../../messaging/core/model';
 import type { ReplayObstacle } from '../../messaging/core/replay';
@@ -19,7 +20,7 @@ import type {
 import type { HistoryFilter } from './filter';
 import { canSendToSlack, type Replay, type ReplayCheck } from './replay';
 import { canDismiss } from './unconfirmed';
-import { isNotifiedInChannel, type ReasonTexts, toNotificationView, withExplanation } from './view';
+import { type ReasonTexts, toNotificationView, withExplanation } from './view';
 import { waitingCauseOf } from './waiting-cause';
 
 export type AdminViewDeps = {
@@ -170,7 +171,7 @@ async function loadAskingChannels(
   { notifications }: AdminViewDeps,
   rows: readonly Notification[],
 ): Promise<ReadonlyMap<string, string | undefined>> {
-  const asked = rows.filter(isNotifiedInChannel);
+  const asked = rows.filter(isLeftToChannel);
   if (asked.length === 0) return new Map();
   const postKeyOf = ({ record, step, round }: Notification): string =>
     notificationKey(record, channelRequestKey({ step, round }));

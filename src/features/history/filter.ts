@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { toPersonId } from '../../base/shared/brand';
 import { isSameName } from '../../base/shared/names';
 import { NEVER } from '../../base/time/instant';
+import { isLeftToChannel } from '../../messaging/core/arrival';
 import { isMessage } from '../../messaging/core/delivery';
 import {
   arrivalStatusOf,
@@ -13,7 +14,7 @@ import {
 } from '../../messaging/core/model';
 import type { EngineHistory } from '../../messaging/delivery/describe';
 import type { NotificationFilter } from './contract';
-import { isBypassed, isNotifiedInChannel } from './view';
+import { isBypassed } from './view';
 
 const text = (maxChars: number): z.ZodMiniString<string> =>
   z.string().check(z.trim(), z.minLength(1), z.maxLength(maxChars));
@@ -109,7 +110,7 @@ function matchesResult(row: Notification, result: HistoryFilter['result']): bool
   const isDelivered = ['sent', 'updated'].includes(arrivalStatusOf(row));
   if (result === 'delivered') return isDelivered && isMessage(row);
   if (isDelivered) return false;
-  if (row.kind === 'request' && isNotifiedInChannel(row)) return false;
+  if (row.kind === 'request' && isLeftToChannel(row)) return false;
   if (row.progress.status !== 'fallen-back') return true;
   return result === (isBypassed(row) ? 'suppressed' : 'failed');
 }

@@ -1,6 +1,6 @@
 import { POST_FAILED } from '../../base/runtime/judge';
 import { asSentTo } from '../../clients/slack/remedies';
-import { TOLD_IN_CHANNEL } from '../../messaging/core/channel/membership';
+import { isLeftToChannel } from '../../messaging/core/arrival';
 import { isSlackCode, quoteRefusal } from '../../messaging/core/explanation';
 import { detailsOf } from '../../messaging/core/failures/failure';
 import { arrivalStatusOf, isChannelNotice, isShownInSlack, type Notification } from '../../messaging/core/model';
@@ -21,7 +21,7 @@ export type ReasonTexts = { reason(code: string): string };
 
 /** The delivery state of a request to one person. */
 export function toNoticeView(row: Notification, words: ReasonTexts): NoticeView {
-  const surface = isNotifiedInChannel(row) ? 'slack-channel' : personalSurface(row);
+  const surface = isLeftToChannel(row) ? 'slack-channel' : personalSurface(row);
   const reason = isEmailedInOutage(row) ? 'Slack was down.' : reasonOf(row, words);
   return { surface, status: statusOf(row), reason: joinSentences([reason, listNote(row), accessNote(row)]) };
 }
@@ -112,7 +112,7 @@ function surfaceOf(row: Notification): NotificationView['surface'] {
     case 'channel-outcome':
       return 'slack-channel';
     case 'request':
-      return isNotifiedInChannel(row) ? 'slack-channel' : personalSurface(row);
+      return isLeftToChannel(row) ? 'slack-channel' : personalSurface(row);
     case 'notice':
       return isChannelNotice(row) ? 'slack-channel' : personalSurface(row);
     case 'reminder':
@@ -132,9 +132,6 @@ function surfaceOf(row: Notification): NotificationView['surface'] {
 }
 
 const personalSurface = (row: Notification) => (isMailed(row) ? 'email' : 'slack-message');
-
-export const isNotifiedInChannel = ({ progress }: Notification): boolean =>
-  progress.status === 'suppressed' && progress.reason === TOLD_IN_CHANNEL;
 
 const isMailed = (row: Notification): boolean =>
   startsWithEmail(row) ||

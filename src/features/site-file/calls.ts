@@ -1,8 +1,7 @@
 import * as z from 'zod/mini';
 import { type ChangeLogPorts, logChange } from '../../base/runtime/change-log';
-import { type Answer, answered, refused, refusedFor } from '../../base/shared/answer';
+import { type Answer, answered, refused, toRefusal } from '../../base/shared/answer';
 import type { Administrator } from '../../base/shared/brand';
-import { InvalidInputError } from '../../base/shared/errors';
 import { call } from '../call';
 import type { ItemView } from './contract';
 import { FILE_MARK, itemName, item as itemSchema, MAX_FILE_BYTES, MAX_ITEMS, type SiteItem } from './file-schema';
@@ -110,8 +109,3 @@ const blocked = (why: string, notes: readonly string[] = []): ItemView => ({
   missing: [],
   notes: [why, ...notes],
 });
-
-function toRefusal(error: unknown): Answer<never> {
-  if (error instanceof InvalidInputError) return refusedFor(error.issues);
-  throw error;
-}

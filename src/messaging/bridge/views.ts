@@ -1,5 +1,6 @@
 import type { InputBlock, KnownBlock, ModalView } from '@slack/types';
 import { PermanentError } from '../../base/shared/errors';
+import { TIME_OF_DAY } from '../../base/shared/steps/working-day';
 import { actions, label, mrkdwn, plain, section } from '../blocks/elements';
 import { clip, LIMITS } from '../blocks/limits';
 import type { OnwardButtons } from './engine';
@@ -74,11 +75,9 @@ export const input = (block: string, text: string, element: InputBlock['element'
   element,
 });
 
-const TIME = /^([01]\d|2[0-3]):[0-5]\d$/;
-
 export function timeIn(entries: FormEntries, block: string): string | undefined {
   const time = entries.get(block)?.time;
-  return time !== undefined && TIME.test(time) ? time : undefined;
+  return time !== undefined && TIME_OF_DAY.test(time) ? time : undefined;
 }
 
 const GONE: ReadonlySet<string> = new Set(['hash_conflict', 'not_found', 'view_not_found']);

@@ -21,7 +21,7 @@ export const outdates = (event: ApprovalEvent): boolean =>
   (event.type === 'content.changed' && event.meaning === 'mark') ||
   (event.type === 'steps.missing' && event.steps.length > 0);
 
-type TimedEvent = { readonly sequence: number; readonly at?: Instant; readonly event: ApprovalEvent };
+export type TimedEvent = { readonly sequence: number; readonly at?: Instant; readonly event: ApprovalEvent };
 
 /**
  * A single edit can both change the content and cause missing steps. This detects the second of the two events, so that

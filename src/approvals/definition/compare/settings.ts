@@ -1,5 +1,5 @@
 import { toListedPerson } from '../../../base/shared/brand';
-import { DAY_NAMES, plural } from '../../../base/shared/format';
+import { capitalize, DAY_NAMES, plural } from '../../../base/shared/format';
 import { type ApproverFormat, wordApprovers } from '../../../base/shared/steps/approver-words';
 import { SETTING_LABELS as LABELS } from '../../../base/shared/steps/setting-labels';
 import type { Effect } from '../../../site/subjects/core/model';
@@ -71,7 +71,7 @@ const APPROVER_FORMAT: ApproverFormat<Words[number]> = {
 
 export const approverWords = (asks: StepDefinition['asks']): Words =>
   wordApprovers(asks, APPROVER_FORMAT).map((part, index) =>
-    index === 0 && typeof part === 'string' ? part.charAt(0).toUpperCase() + part.slice(1) : part,
+    index === 0 && typeof part === 'string' ? capitalize(part) : part,
   );
 
 function quorumWords(quorum: Quorum | QuorumRule): Words {

@@ -1,19 +1,16 @@
-import type { Instant } from '../../../base/shared/brand';
 import { range } from '../../../base/shared/range';
 import type { PlannedNotification } from '../../../messaging/core/model';
+import type { TimedEvent } from '../../core/content/outdated';
 import type { Step } from '../../core/model';
 import { closingDecisionOf, currentDecisionsOf } from '../../core/steps/decisions';
 import { roundOf } from '../../core/steps/steps';
 import { voidReasonOf } from '../../core/verdict/verdict';
 import type { Approval } from '../../schema/approval-schema';
-import type { ApprovalEvent } from '../../schema/record-schema';
 import { channelOutcomeKey, channelReplyKey } from '../keys';
 import { decidedTopic, reopenedTopic, undoneTopic } from '../messages/thread';
 import { isOpened, openedSteps } from './event-rules';
 
 /** Plans the replies in the threads of channel posts: one for each decision or undo, and the outcome. */
-
-type TimedEvent = { readonly sequence: number; readonly at?: Instant; readonly event: ApprovalEvent };
 
 export function planReplies(approval: Approval, events: readonly TimedEvent[]): readonly PlannedNotification[] {
   const toDecisions = decisionReplies(approval, events);

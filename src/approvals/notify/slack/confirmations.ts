@@ -9,7 +9,7 @@ import { peopleRemindedBy } from '../../core/deadlines/reminding';
 import type { Approval, ClosedApproval, DecisionKind, Step } from '../../core/model';
 import { decisionOf } from '../../core/steps/seat';
 import { DECIDED, decidedText } from '../../core/words';
-import { TRIAL_RESULT, voidTextOf, whenFinal } from '../words/status';
+import { OUTCOME_SENTENCES, TRIAL_RESULT, voidTextOf, whenFinal } from '../words/status';
 import { type ClickContext, namesInSlack } from './answers';
 
 type CompletedAction =
@@ -102,15 +102,8 @@ function submitterOf({ ownerStandsIn, afterEdit }: Approval, step: Step): string
   return ownerStandsIn ? 'the service team' : 'the requester';
 }
 
-const OUTCOME_TEXTS: Record<Exclude<Approval['status'], 'pending'>, string> = {
-  approved: 'The approval is complete.',
-  rejected: 'The approval is rejected.',
-  expired: 'The approval has expired.',
-  cancelled: 'The approval was cancelled.',
-};
-
 const outcomeText = (approval: ClosedApproval): string =>
-  isPassedByVote(approval) ? 'The vote is closed.' : OUTCOME_TEXTS[approval.status];
+  isPassedByVote(approval) ? 'The vote is closed.' : OUTCOME_SENTENCES[approval.status];
 
 function outcomeSentences(kind: DecisionKind, approval: ClosedApproval): readonly string[] {
   const voidText = voidTextOf(approval);

@@ -7,7 +7,7 @@ import { olderContentOf } from '../../core/approval';
 import { versionWith } from '../../core/content/page-versions';
 import { isDirect } from '../../core/direct';
 import { hasEditorConsent } from '../../core/editors/editor-answers';
-import type { Approval, ClosedApproval, ClosedStep, Decision, Step } from '../../core/model';
+import type { Approval, ApprovalOutcome, ClosedApproval, ClosedStep, Decision, Step } from '../../core/model';
 import { type QuorumTally, tally } from '../../core/steps/quorum';
 import { currentApprovers, isUndecided } from '../../core/steps/steps';
 import { countVotes } from '../../core/steps/vote';
@@ -165,3 +165,10 @@ export const TRIAL_RESULT = 'Your decision reached Baton. The test approves noth
 /** An open approval that is outdated has the button Request again, so no text calls that a restart. */
 export const isCancelledByRequestAgain = (approval: Approval): boolean =>
   approval.status === 'cancelled' && approval.cancelled === 'restarted' && approval.outdatedAt !== undefined;
+
+export const OUTCOME_SENTENCES: Record<ApprovalOutcome, string> = {
+  approved: 'The approval is complete.',
+  rejected: 'The approval is rejected.',
+  expired: 'The approval has expired.',
+  cancelled: 'The approval was cancelled.',
+};

@@ -14,7 +14,7 @@ import { nextAtWork, type Team } from './team';
  * rule's fallback pool. A member has a `layer` (their position among those on call) only while they are on call.
  */
 
-const ifBefore = (until: Instant, at: Instant): Instant | undefined => (at < until ? at : undefined);
+export const ifBefore = (until: Instant, at: Instant): Instant | undefined => (at < until ? at : undefined);
 
 /** Records whether the chosen person is on duty, and when their shift ends or their absence begins. */
 export function watchShift(

@@ -1,5 +1,5 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
-import { NEVER } from '../../../base/time/instant';
+import { earliestOf, NEVER } from '../../../base/time/instant';
 import type { Assignment } from '../../schema/assignment-schema';
 import { hasBegun, isEmptied, isLoadCurrent, isPaused, isStopped, waitsForOthers } from '../assignment';
 import { isUnanswered, urgentStateOf } from '../urgent/state';
@@ -137,11 +137,6 @@ export function followUpAt(assignment: Assignment): Instant | undefined {
 
 const needsFirstLook = (assignment: Assignment): boolean =>
   isWatched(assignment) && assignment.holder?.lookAt === undefined && dueTimesOf(assignment).length > 0;
-
-function earliestOf(times: readonly (Instant | undefined)[]): Instant | undefined {
-  const scheduled = times.filter((at) => at !== undefined);
-  return scheduled.length === 0 ? undefined : Math.min(...scheduled);
-}
 
 /** The router skips closed and unrouted work, so a check on such work would stay due forever. */
 function holderCheckAt({ holder, routing, closed, withdrawn }: Assignment): Instant | undefined {

@@ -4,6 +4,7 @@ import { NEVER } from '../../../base/time/instant';
 import type { Page, Paging } from '../../schema/assignment-schema';
 import { isFromPool, leadsOf, type Offer, offerOf } from '../assignment';
 import { chooseCandidate } from '../choose/route';
+import { ifBefore } from '../choose/shift';
 import { candidatesOf, IDLE, isShiftRunning, type Team, type Workers } from '../choose/team';
 import { type AssignmentTransition, ask, emit, escalate, markRepeated, set, setSearch } from '../transition';
 import { isPaged, isUnanswered } from '../urgent/state';
@@ -104,8 +105,6 @@ const acceptMs = ({ routing }: Pick<Paging, 'routing'>): number =>
   (routing.acceptMinutes ?? DEFAULT_ACCEPT_MINUTES) * MINUTE_MS;
 
 const repeatGapMs = (paging: Paging): number => Math.max(MIN_GAP_MS, acceptMs(paging));
-
-const ifBefore = (end: Instant, at: Instant): Instant | undefined => (at < end ? at : undefined);
 
 /** Paging also begins without a missed offer, when the lead is asked because those on call declined or are out. */
 function beginWithLead(transition: AssignmentTransition): AssignmentTransition {

@@ -1,8 +1,7 @@
 import * as z from 'zod/mini';
 import type { Ports } from '../../../base/ports';
-import { type Answer, answered, refused, refusedFor } from '../../../base/shared/answer';
+import { type Answer, answered, refused, toRefusal } from '../../../base/shared/answer';
 import { type AccountId, type Instant, toAccountId } from '../../../base/shared/brand';
-import { InvalidInputError } from '../../../base/shared/errors';
 import { parseOrThrow } from '../../../base/shared/parse';
 import { loadWallClock } from '../../../base/time/wall-clock';
 import { loadZones, type Zone } from '../../../base/time/zone';
@@ -272,9 +271,3 @@ const toRemoveCommand = ({
   input: { id },
   viewer: by,
 }: Request<{ id: number; requestId?: string }>): ScheduleCommand => ({ type: 'remove-override', by, id });
-
-/** Keeps every fault, so that a form can show each one next to its field. */
-function toRefusal(error: unknown): Answer<never> {
-  if (error instanceof InvalidInputError) return refusedFor(error.issues);
-  throw error;
-}

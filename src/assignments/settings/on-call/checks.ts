@@ -10,6 +10,7 @@ import {
   faultIf,
 } from '../../../base/shared/faults';
 import { cutIssues } from '../../../base/shared/parse';
+import { TIME_OF_DAY } from '../../../base/shared/steps/working-day';
 import { isDate } from '../../../base/time/check-calendar';
 import type { Zone } from '../../../base/time/zone';
 import { LIMITS } from '../../core/on-call/limits';
@@ -20,7 +21,6 @@ import type { LocalSpan } from './contract';
 type Members = ReadonlySet<AccountId>;
 type IsTimeZone = (name: string) => boolean;
 
-const TIME = /^([01]\d|2[0-3]):[0-5]\d$/;
 const MAX_ID_CHARS = 40;
 
 export function throwIfAny(faults: DefinitionFaults): void {
@@ -37,7 +37,7 @@ const checkDate = (field: string, date: string): DefinitionFaults =>
   faultIf(!isDate(date) || !date.startsWith('20'), field, 'must be a date in this century, such as 2027-01-04');
 
 const checkTime = (field: string, time: string): DefinitionFaults =>
-  faultIf(!TIME.test(time), field, 'must be a time from 00:00 to 23:59');
+  faultIf(!TIME_OF_DAY.test(time), field, 'must be a time from 00:00 to 23:59');
 
 export const checkRotation = (
   { timeZone, layers, holidays }: RotationDraft,
@@ -82,7 +82,7 @@ function checkLayer(field: string, layer: RotationDraft['layers'][number], membe
 export function readSpan(span: LocalSpan, zone: Zone, at: Instant, prefix = ''): TimeSpan {
   function read(edge: keyof LocalSpan): Instant {
     const [, date = '', time = ''] = /^(.{10})T(.{5})$/.exec(span[edge]) ?? [];
-    throwIfAny(faultIf(!isDate(date) || !TIME.test(time), prefix + edge, 'must be a date with a time'));
+    throwIfAny(faultIf(!isDate(date) || !TIME_OF_DAY.test(time), prefix + edge, 'must be a date with a time'));
     return zone.instantOf(toDay(date), time);
   }
   const from = read('from');

@@ -19,7 +19,7 @@ function minutesSinceMidnight(time: string): number {
   return hours * HOUR_MINUTES + minutes || 0;
 }
 
-const TIME_OF_DAY = /^([01]\d|2[0-3]):[0-5]\d$/;
+export const TIME_OF_DAY = /^([01]\d|2[0-3]):[0-5]\d$/;
 
 /** For hours that a person has entered. False while a time is invalid or only partly typed. */
 export const isNightShift = ({ from, to }: Period): boolean =>

@@ -1,4 +1,5 @@
 import type { ApprovalView, DecisionView, StepView } from '../../../../src/app/contract';
+import { capitalize } from '../../../../src/base/shared/format';
 import { CLOSED_STATES, type ClosedState } from '../../../../src/base/shared/text/closed-states';
 import { approvalTexts, stepTexts } from '../texts/approval';
 import { headingTexts as texts } from '../texts/heading';
@@ -265,5 +266,3 @@ function namesOf(people: readonly string[], { viewer, nameOf }: HeadingReader, c
 /** Names at the start of a sentence. An email address keeps its small letter. */
 const subjectOf = (people: readonly string[], reader: HeadingReader): string =>
   people.includes(reader.viewer) ? capitalize(namesOf(people, reader)) : namesOf(people, reader);
-
-const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

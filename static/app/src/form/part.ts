@@ -86,8 +86,6 @@ export function problemAt(faults: PartFaults, path: string, { deep = false } = {
   return messages.join(' ');
 }
 
-export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-
 /** The path and its containers, innermost first: `a[1].b`, `a[1]`, `a`. */
 export function enclosingPaths(path: string): string[] {
   const paths: string[] = [];

@@ -1,6 +1,6 @@
 import type { InboxEntry } from '../../../../src/app/contract';
+import { capitalize } from '../../../../src/base/shared/format';
 import { hasWords } from '../../../../src/base/shared/names';
-import { capitalize } from '../form/part';
 import { inboxTexts as texts } from '../texts/inbox';
 
 /** The data that all inbox rows have in common. */

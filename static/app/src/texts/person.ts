@@ -1,5 +1,5 @@
 import type { AccountStatus, DefinitionRoleView, PlaceCounts, PoolPlaceView } from '../../../../src/app/contract';
-import { list } from '../../../../src/base/shared/format';
+import { capitalize, list } from '../../../../src/base/shared/format';
 import { stepLabel } from '../../../../src/base/shared/steps/step-names';
 import { plural } from './plural';
 
@@ -7,8 +7,6 @@ const approvals = (count: number): string => plural(count, '# open approval', '#
 const definitions = (count: number): string => plural(count, '# definition', '# definitions');
 const pools = (count: number): string => plural(count, '# pool', '# pools');
 const workItems = (count: number): string => plural(count, '# work item', '# work items');
-
-const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Omits kinds with a count of zero. */
 export const placeCounts = (counts: Omit<PlaceCounts, 'stuck'>): readonly string[] => [
@@ -152,14 +150,14 @@ export const personTexts = {
   definitions: {
     title: (who: string): string => `Definitions that name ${who}`,
     inSpace: (name: string, space: string): string => `${name} (${space})`,
-    roles: (roles: readonly DefinitionRoleView[]): string => capitalized(list(roles.map(definitionRole))),
+    roles: (roles: readonly DefinitionRoleView[]): string => capitalize(list(roles.map(definitionRole))),
     willBeStuck: 'New approvals will be stuck',
     cannotStart: 'New approvals can’t start',
   },
 
   pools: {
     title: (who: string): string => `Pools that name ${who}`,
-    roles: (roles: PoolPlaceView['roles']): string => capitalized(list(roles.map((role) => ROLES[role]))),
+    roles: (roles: PoolPlaceView['roles']): string => capitalize(list(roles.map((role) => ROLES[role]))),
     nextShift: (day: string): string => `Next shift starts ${day}`,
     onCall: 'On call now',
     shiftNow: 'Scheduled on call now',
@@ -200,7 +198,7 @@ export const personTexts = {
     removeOf: (period: string): string => `Remove absence: ${period}`,
     dialog: (name: string): string => `${name}’s absence`,
     zone: (who: string): string => `In ${who}’s time zone`,
-    hint: (who: string): string => `${capitalized(who)} can still decide too. The audit log names you for this change.`,
+    hint: (who: string): string => `${capitalize(who)} can still decide too. The audit log names you for this change.`,
   },
 
   slack: {

@@ -1,4 +1,4 @@
-import { capitalize } from '../../form/part';
+import { capitalize } from '../../../../../src/base/shared/format';
 import { definitionTexts } from '../../texts/definitions';
 import { tellTexts } from '../../texts/tell-others';
 

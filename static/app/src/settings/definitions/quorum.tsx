@@ -1,8 +1,9 @@
 import type { ReactNode } from 'react';
+import { capitalize } from '../../../../../src/base/shared/format';
 import { approverCountOf, kindOf } from '../../../../../src/base/shared/steps/source-kinds';
 import { ListField, NumberField, PeopleField, TypeField } from '../../form/fields';
 import { optionsOf } from '../../form/lists';
-import { capitalize, type FormPart, member } from '../../form/part';
+import { type FormPart, member } from '../../form/part';
 import { type OptionalSetting, optional, type SentenceSetting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
 import {

@@ -1,10 +1,10 @@
 import type { DefinitionRow, NamedChoice } from '../../../../../src/app/contract';
-import { list } from '../../../../../src/base/shared/format';
+import { capitalize, list } from '../../../../../src/base/shared/format';
 import { wordApprovers } from '../../../../../src/base/shared/steps/approver-words';
 import { kindOf } from '../../../../../src/base/shared/steps/source-kinds';
 import { formatMinutes } from '../../form/calendar-hours';
 import { nameOfFact, nameOfField } from '../../form/condition';
-import { capitalize, type FormLocation } from '../../form/part';
+import type { FormLocation } from '../../form/part';
 import type { PeopleNames } from '../../people/people';
 import { isClosedAccount } from '../../people/person';
 import { definitionTexts } from '../../texts/definitions';

@@ -1,9 +1,10 @@
 import { type ClipboardEvent, type ReactElement, useId, useState } from 'react';
 import { MAX_TABLE_ROWS } from '../../../../../../src/approvals/schema/definition-contract';
+import { capitalize } from '../../../../../../src/base/shared/format';
 import { ChoiceField, useFields } from '../../../form/choice-fields';
 import { nameOfFact } from '../../../form/condition';
 import { focusPath, PartProblem } from '../../../form/fields';
-import { capitalize, type FormPart, member } from '../../../form/part';
+import { type FormPart, member } from '../../../form/part';
 import { tableTexts as texts } from '../../../texts/approver-table';
 import { PlainButton } from '../../../ui/plain-button';
 import { type ApproverTableForm, NOBODY } from '../form';

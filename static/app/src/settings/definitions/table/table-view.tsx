@@ -1,7 +1,8 @@
 import { type ReactElement, type ReactNode, useContext, useState } from 'react';
+import { capitalize } from '../../../../../../src/base/shared/format';
 import { useFields } from '../../../form/choice-fields';
 import { nameOfFact } from '../../../form/condition';
-import { capitalize, type FormPart, problemAt } from '../../../form/part';
+import { type FormPart, problemAt } from '../../../form/part';
 import { OpeningContext } from '../../../sentence/setting';
 import { tableTexts as texts } from '../../../texts/approver-table';
 import { unlessUnfinished } from '../../../ui/unfinished';
