@@ -6,12 +6,13 @@ import {
   header,
   label,
   mrkdwn,
+  mrkdwnSection,
   nameOfSubject,
   personIn,
   section,
   slackDate,
 } from '../../messaging/blocks/elements';
-import { clip, escapeMrkdwn, LIMITS } from '../../messaging/blocks/limits';
+import { escapeMrkdwn } from '../../messaging/blocks/limits';
 import { linkedBlock } from '../../messaging/blocks/links';
 import { title } from '../../messaging/bridge/views';
 import { changeBlocks } from '../../messaging/templates/changes';
@@ -88,7 +89,7 @@ export function renderDetails(
       mrkdwn(`Requested by ${personIn(timeline.people, requester)} ${slackDate(startedAt)}`),
       ...outcomeFacts(approval, timeline.at),
     ]),
-    ...answerNotes.map((each) => textBlock(formatPhrase(each, format))),
+    ...answerNotes.map((each) => mrkdwnSection(formatPhrase(each, format))),
     ...changeBlocks(withVersion(sections, change), timeline.people, excerpt),
     ...(note === undefined ? [] : [written(`${notePrefix}“${note.comment}”`)]),
     ...(restart?.reason ? [written(`Reason for this request: “${restart.reason}”`)] : []),
@@ -103,14 +104,9 @@ export function renderDetails(
     type: 'modal',
     title: title('Approval'),
     close: label('Close'),
-    blocks: [...head, ...steps.map(textBlock), { type: 'actions', elements: [openButton(subject)] }],
+    blocks: [...head, ...steps.map(mrkdwnSection), { type: 'actions', elements: [openButton(subject)] }],
   };
 }
-
-const textBlock = (text: string): KnownBlock => ({
-  type: 'section',
-  text: mrkdwn(clip(text, LIMITS.sectionText)),
-});
 
 function outcomeFacts(approval: Approval, at: Instant): MrkdwnElement[] {
   const { status, outdatedAt, listing } = approval;
@@ -134,7 +130,9 @@ function changesOf({ changed }: Approval, people: People): KnownBlock[] {
   const lines = changed.changes.slice(0, SHOWN_CHANGES).map((change) => `• ${toMrkdwn(changeText(change), people)}`);
   const more = changed.changes.length - SHOWN_CHANGES;
   const rest = more > 0 ? [`… and ${more} more`] : [];
-  return [textBlock([`*Changed after the request*, noticed ${slackDate(changed.at)}`, ...lines, ...rest].join('\n'))];
+  return [
+    mrkdwnSection([`*Changed after the request*, noticed ${slackDate(changed.at)}`, ...lines, ...rest].join('\n')),
+  ];
 }
 
 const toMrkdwn = (text: string, people: People): string =>

@@ -28,6 +28,10 @@ export const plain = (text: string, maxChars: number): PlainTextElement => ({
   emoji: false,
 });
 export const section = (text: string): SectionBlock => ({ type: 'section', text: plain(text, LIMITS.sectionText) });
+export const mrkdwnSection = (text: string): SectionBlock => ({
+  type: 'section',
+  text: mrkdwn(clip(text, LIMITS.sectionText)),
+});
 
 export const actions = (elements: ActionsBlock['elements']): ActionsBlock => ({ type: 'actions', elements });
 

@@ -1,4 +1,4 @@
-import type { Button, HomeView, KnownBlock, MrkdwnElement, SectionBlock } from '@slack/types';
+import type { Button, HomeView, KnownBlock, MrkdwnElement } from '@slack/types';
 import { APP_COMMAND } from '../../../base/app-names';
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { isActiveAbsence } from '../../../site/people/core/absence';
@@ -13,6 +13,7 @@ import {
   header,
   label,
   mrkdwn,
+  mrkdwnSection,
   nameOfSubject,
   personIn,
   plain,
@@ -65,7 +66,7 @@ const DIVIDER: KnownBlock = { type: 'divider' };
 /** Always renders the same page for the same content. */
 export function renderHome(content: HomeContent): HomeView {
   const accessory = content.linked ? content.undo : undefined;
-  const said = content.said === undefined ? [] : [{ ...text(content.said), accessory }];
+  const said = content.said === undefined ? [] : [{ ...mrkdwnSection(content.said), accessory }];
   const blocks = [...said, ...(content.linked ? personBlocks(content) : linkPromptBlocks())];
   // Only a page with very many items lacks the room for its dividers.
   return { type: 'home', blocks: blocks.length > MAX_BLOCKS ? blocks.filter((block) => block !== DIVIDER) : blocks };
@@ -91,21 +92,16 @@ function titleLine(item: OpenItem): string {
   return title.includes('*') ? title : `*${title}*`;
 }
 
-const text = (mrkdwnText: string): SectionBlock => ({
-  type: 'section',
-  text: mrkdwn(clip(mrkdwnText, LIMITS.sectionText)),
-});
-
 const linkPromptBlocks = (): KnownBlock[] => [
   header('Welcome to Baton'),
-  text(NO_LIST_WITHOUT_LINK),
+  mrkdwnSection(NO_LIST_WITHOUT_LINK),
   actions([button(REFRESH, 'Check again', 'again')]),
 ];
 
 function personBlocks(content: LinkedContent): KnownBlock[] {
   const { tasks } = content.inbox;
   return [
-    ...(content.paused === undefined ? [] : [text(content.paused)]),
+    ...(content.paused === undefined ? [] : [mrkdwnSection(content.paused)]),
     header('Waiting for you'),
     ...(tasks.length === 0 ? [section(EMPTY_INBOX_TEXT)] : []),
     ...divided(limitStyledTasks(tasks.slice(0, SHOWN_TASKS)).map((task) => taskBlocks(task, content))),
@@ -142,8 +138,8 @@ function titleAndBodyBlocks(task: OpenTask, people: People): KnownBlock[] {
   const changes = styled?.sections ?? [];
   const styledBlocks = changeBlocks(changes, people, styled?.excerpt, styled?.attachments);
   if (lines.length === 0) return [titleBlock(task), ...styledBlocks];
-  if (changes.length > 0) return [titleBlock(task), ...styledBlocks, text(lines.join('\n'))];
-  return [text([titleLine(task), ...lines].join('\n')), ...styledBlocks];
+  if (changes.length > 0) return [titleBlock(task), ...styledBlocks, mrkdwnSection(lines.join('\n'))];
+  return [mrkdwnSection([titleLine(task), ...lines].join('\n')), ...styledBlocks];
 }
 
 const overflowBlocks = (shown: number, all: readonly unknown[]): KnownBlock[] =>
@@ -187,7 +183,7 @@ function taskBlocks(task: OpenTask, content: LinkedContent): KnownBlock[] {
 const overviewBlocks = ({ overviews = [], people }: LinkedContent): KnownBlock[] =>
   overviews.flatMap(({ title, lines }) => [
     header(title),
-    text(lines.map((line) => sentenceIn(people, line)).join('\n')),
+    mrkdwnSection(lines.map((line) => sentenceIn(people, line)).join('\n')),
   ]);
 
 function requestBlocks({ inbox: { requests }, behavior, people }: LinkedContent): KnownBlock[] {
@@ -220,7 +216,7 @@ function awayBlocks({ delegations, at, people, behavior }: LinkedContent): Known
     : [button(DELEGATE, 'Set as away…', 'delegate')];
   return [
     header('Away'),
-    text(availabilityText(delegations, at, people)),
+    mrkdwnSection(availabilityText(delegations, at, people)),
     behavior.actWithoutLogin
       ? actions(buttons)
       : section('You can change this under Baton’s My settings in Jira or Confluence.'),
@@ -247,7 +243,7 @@ function settingsBlocks({ preferences, trust }: LinkedContent): KnownBlock[] {
   return [
     header('Your settings'),
     section(quiet === undefined ? 'Quiet hours: none' : `Quiet hours: ${quiet.from} to ${quiet.to}${zone}`),
-    text(digestText(preferences).join('\n')),
+    mrkdwnSection(digestText(preferences).join('\n')),
     actions([button(SETTINGS, 'Quiet hours…', 'settings'), button(DIGEST, 'Daily digest…', 'digest')]),
     ...context([mrkdwn(TRUST[trust])]),
   ];

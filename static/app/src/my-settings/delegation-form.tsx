@@ -8,7 +8,6 @@ import { Outcome } from '../ui/feedback';
 import { Field } from '../ui/field';
 import { Fold } from '../ui/fold';
 import { lockWhile } from '../ui/form-lock';
-import { PlainButton } from '../ui/plain-button';
 import { RadioField } from '../ui/radio-field';
 import { SegmentedButtons } from '../ui/segmented-field';
 import {
@@ -20,6 +19,7 @@ import {
   type Preset,
   toInput,
 } from './delegation';
+import { FormButtons } from './form-buttons';
 
 const INPUTS = ['to', 'from', 'until', 'definitions'] as const;
 type ErrorAt = (input: (typeof INPUTS)[number]) => string | undefined;
@@ -73,14 +73,7 @@ export function DelegationForm({ initial, definitions, close }: FormProps): Reac
       />
       <MoreOptions draft={draft} definitions={definitions} errorAt={errorAt} onChange={setDraft} />
       <Outcome change={save} what={texts.saveFailed} inputs={INPUTS} />
-      <div className="actions">
-        <PlainButton type="submit" appearance="primary" isBusy={save.isPending}>
-          {texts.save}
-        </PlainButton>
-        <PlainButton appearance="subtle" onClick={close}>
-          {texts.cancel}
-        </PlainButton>
-      </div>
+      <FormButtons confirm={texts.save} isSaving={save.isPending} close={close} />
     </form>
   );
 }

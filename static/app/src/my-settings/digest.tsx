@@ -12,6 +12,7 @@ import { refusalAt } from '../ui/refusals';
 import { TextField } from '../ui/text-field';
 import { WeekdaysField } from '../ui/weekdays-field';
 import { toDraft } from './digest-draft';
+import { FormButtons } from './form-buttons';
 
 export const Digest = (): ReactElement => (
   <Answered query={useAnswer('digest/get')} what={texts.loading}>
@@ -85,14 +86,7 @@ function DigestForm({ view, close }: { view: DigestView; close: () => void }): R
         onChange={(timeZone) => setDraft({ ...draft, timeZone })}
       />
       <Outcome change={save} what={texts.failed} inputs={['at', 'days', 'timeZone']} />
-      <div className="actions">
-        <PlainButton type="submit" appearance="primary" isBusy={save.isPending}>
-          {plan === undefined ? texts.turnOn : texts.save}
-        </PlainButton>
-        <PlainButton appearance="subtle" onClick={close}>
-          {texts.cancel}
-        </PlainButton>
-      </div>
+      <FormButtons confirm={plan === undefined ? texts.turnOn : texts.save} isSaving={save.isPending} close={close} />
     </form>
   );
 }

@@ -11,6 +11,7 @@ import { lockWhile } from '../ui/form-lock';
 import { PlainButton } from '../ui/plain-button';
 import { refusalAt } from '../ui/refusals';
 import { TextField } from '../ui/text-field';
+import { FormButtons } from './form-buttons';
 
 const DEFAULT_HOURS = { from: '18:00', to: '08:00' };
 
@@ -67,14 +68,7 @@ function QuietHoursForm({ view, close }: { view: DigestView; close: () => void }
       <TextField label={texts.to} type="time" width="small" {...field('to')} />
       <TimeZoneField hint={texts.zone} {...field('timeZone')} />
       <Outcome change={save} what={texts.failed} inputs={['from', 'to', 'timeZone']} />
-      <div className="actions">
-        <PlainButton type="submit" appearance="primary" isBusy={save.isPending}>
-          {texts.save}
-        </PlainButton>
-        <PlainButton appearance="subtle" onClick={close}>
-          {texts.cancel}
-        </PlainButton>
-      </div>
+      <FormButtons confirm={texts.save} isSaving={save.isPending} close={close} />
     </form>
   );
 }

@@ -52,7 +52,6 @@ export const delegationTexts = {
   overlaps: (period: string) =>
     `This overlaps another absence (${period}). Choose other days, or change or remove that one first.`,
   save: 'Save',
-  cancel: 'Cancel',
   saved: 'Saved',
   saveFailed: 'Couldn’t save the absence',
 };
@@ -89,7 +88,6 @@ export const quietHoursTexts = {
   zone: 'Your digest and the times in your emails use this time zone too.',
   turnOff: 'Turn off',
   save: 'Save',
-  cancel: 'Cancel',
   saved: 'Your quiet hours are saved',
   turnedOff: 'Your quiet hours are off',
   failed: 'Couldn’t change your quiet hours',
@@ -110,7 +108,6 @@ export const digestTexts = {
   turnOn: 'Turn on',
   turnOff: 'Turn off',
   save: 'Save',
-  cancel: 'Cancel',
   saved: 'Your daily digest is saved',
   turnedOff: 'Your daily digest is off',
   failed: 'Couldn’t change your digest',
