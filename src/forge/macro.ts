@@ -47,7 +47,7 @@ export function isMacroOfVisitor(context: unknown): boolean {
  * answer is a placeholder that reveals nothing about the page. It has no `version` to poll with, so the macro stops
  * polling and listening.
  */
-export async function loadUnlessCrowded(place: Viewer['place'], payload: unknown, load: () => Promise<unknown>) {
+export async function loadUnlessBusy(place: Viewer['place'], payload: unknown, load: () => Promise<unknown>) {
   if (place.kind !== 'page') return load();
   const { isSelected, pageVersion } = macroInput.parse(asRecord(payload));
   const isAdmitted = admitView('macro', place);
@@ -64,7 +64,7 @@ export async function loadUnlessCrowded(place: Viewer['place'], payload: unknown
 export async function answerVisitor(app: App, context: unknown, payload: unknown) {
   const shown = placeIn(context);
   const { deferredAt } = macroInput.parse(asRecord(payload));
-  return loadUnlessCrowded(shown.place, payload, async () => {
+  return loadUnlessBusy(shown.place, payload, async () => {
     const view = await (await app.macro()).readForVisitor({ ...shown, deferredAt });
     return answered({ view: { ...view, names: {} } });
   });

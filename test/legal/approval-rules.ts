@@ -38,7 +38,7 @@ export const APPROVAL_RULES = {
   'a closed page needs subjectArchive': ({ subject, subjectClosedAt, subjectArchive }) =>
     subject?.kind !== 'page' || needs(subjectClosedAt, subjectArchive),
   'subjectDeleted only if closed': ({ subjectDeleted, status }) => needs(subjectDeleted, status !== 'pending'),
-  'isDormant only if closed': ({ isDormant, status }) => needs(isDormant, status !== 'pending'),
+  'isSuspended only if closed': ({ isSuspended, status }) => needs(isSuspended, status !== 'pending'),
 
   'closedAt exactly if closed': ({ closedAt, status }) => together(closedAt, status !== 'pending'),
   'cancelled exactly in that status': ({ cancelled, status }) => together(cancelled, status === 'cancelled'),

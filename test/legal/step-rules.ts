@@ -33,7 +33,7 @@ export const APPROVER_RULES = {
   'onTop only if added by hand': ({ onTop, added }) => needs(onTop, added === 'by-hand'),
   'inPlaceOf needs called': ({ inPlaceOf, called }) => needs(inPlaceOf, called),
   'byAdmin needs called': ({ byAdmin, called }) => needs(byAdmin, called),
-  'barred needs called': ({ barred, called }) => needs(barred, called),
+  'ineligible needs called': ({ ineligible, called }) => needs(ineligible, called),
   'objectedIn is no future round': ({ objectedIn, round }) => (objectedIn ?? 0) <= round,
 
   'left excludes decision': ({ left, decision }) => excludes(left, decision),

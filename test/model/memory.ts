@@ -292,7 +292,7 @@ export function isRejected(defined: Defined, memory: Memory, step: Step): boolea
 
 /** The seat in which a person decides: their own, or else that of the person whom they stand in for. */
 export function seatOf({ ben }: Memory, step: Step, by: Person): Seat | undefined {
-  const isDelegate = by === 'tom' && ben === 'delegate' && !step.spared?.includes('tom');
+  const isDelegate = by === 'tom' && ben === 'delegate' && !step.reserve?.includes('tom');
   return seatHeldBy(step, by) ?? (isDelegate ? seatHeldBy(step, 'ben') : undefined);
 }
 

@@ -931,7 +931,7 @@ export const NARROW = {
     ],
     depth: 4,
   },
-  'spared-reporter': {
+  'reserve-reporter': {
     ...one,
     steps: [{ ...three, quorum: 'any' }],
     reporters: ['cleo', 'tom'],
@@ -940,14 +940,14 @@ export const NARROW = {
     gifts: [['ada', 'cleo']],
     depth: 5,
   },
-  'spared-delegate': {
+  'reserve-delegate': {
     ...one,
     steps: [either],
     reporters: ['tom', 'tom'],
     plays: [...DECIDE, 'abstain', 'delegate', 'back'],
     depth: 5,
   },
-  'spared-writers': {
+  'reserve-writers': {
     ...one,
     steps: [
       { ...three, quorum: { pass: 2 } },
@@ -958,7 +958,7 @@ export const NARROW = {
     plays: [...DECIDE, 'abstain', 'away', 'back', 'leave'],
     depth: 6,
   },
-  'spared-later': {
+  'reserve-later': {
     ...one,
     steps: [either, either],
     undo: 10,
@@ -966,7 +966,7 @@ export const NARROW = {
     plays: [...DECIDE, 'abstain', 'undo', 'edit', 'away', 'back', 'leave'],
     depth: 5,
   },
-  'spared-parallel': {
+  'reserve-parallel': {
     ...one,
     steps: [either, { ...three, quorum: { pass: 2 }, together: true }],
     undo: 10,

@@ -66,6 +66,7 @@ import {
 } from './memory';
 import { noteAssent, noteVoice } from './objections';
 import { endQuestionsOf, hasOpenQuestion, isWaitingForAnswer } from './questions';
+import { authorsOfRequest, followReserve } from './reserve';
 import { isSilenceConsent, type Role } from './rights';
 import { followRule } from './rule';
 import { followsEditors, type Setup, type StepSetup } from './setups';
@@ -77,7 +78,6 @@ import {
   rejectersInSeries,
   rejectionsAfter,
 } from './silence';
-import { authorsOfRequest, followSpared } from './spared';
 import type { Seat, Step } from './step';
 import { type Action, type Decision, flip, type Shown, type ShownApproval, type ShownStep, type Switch } from './story';
 import { hasNewValue } from './table';
@@ -614,7 +614,7 @@ function seatNewRow(defined: Defined, memory: Memory, step: Step, { status }: Sh
   const isOfRow = ({ who }: Seat) => defined.asks.includes(who);
   step.seats = step.seats.filter((seat) => seat.answer || (seat.kind === 'on-top' && !isOfRow(seat)));
   for (const seat of step.seats) seat.isForOther = seat.answer && !isOfRow(seat);
-  [step.replaced, step.spared, step.hasInstead] = [undefined, undefined, undefined];
+  [step.replaced, step.reserve, step.hasInstead] = [undefined, undefined, undefined];
   if (status === 'waiting' && step.seats.length === 0) return;
   step.seats.push(...definedSeats(defined, memory, step).filter(({ who }) => !seatHeldBy(step, who)));
 }
@@ -712,7 +712,7 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
     noteAmount(defined, memory, step, { isOpen: !shown.outcome, isUndone: isUndoIn(seen.action, n, index) });
     endRequests(step, now);
   }
-  for (const [index, status] of formerStatuses.entries()) followSpared(setup, memory, approval, index, status);
+  for (const [index, status] of formerStatuses.entries()) followReserve(setup, memory, approval, index, status);
   if (shown.outcome !== approval.outcome) noteOutcome(setup, memory, seen);
   followRule(setup, memory, approval);
 }

@@ -76,7 +76,7 @@ export type Step = {
   /** If the step approves at its deadline: those who tried to reject in this round, and haven't taken that back. */
   failedObjectors?: readonly Person[];
   /** Those who are left out for now, as approvers and as delegates, because colleagues can pass the step. */
-  spared?: readonly Person[];
+  reserve?: readonly Person[];
   /** Those whom a Jira admin has removed. */
   removed?: Person[];
   /** An address has no seat for now, because of a security level or a move. An admin can give the seat away. */

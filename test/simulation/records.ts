@@ -19,7 +19,7 @@ const approver = z.object({
   left: z.object({ reason: z.string() }).optional(),
   added: z.string().optional(),
   onTop: z.literal(true).optional(),
-  barred: z.string().optional(),
+  ineligible: z.string().optional(),
 });
 const rule = z.object({
   type: z.enum(['all', 'any', 'number', 'percent', 'all-responded', 'named']),

@@ -12,7 +12,7 @@ import {
 } from '../../src/assignments/core/transition';
 import { isPaged, urgentStateOf } from '../../src/assignments/core/urgent/state';
 import { dueTimesOf, followUpAt, IMMEDIATELY } from '../../src/assignments/core/waiting/due';
-import { isStranded } from '../../src/assignments/core/waiting/stranded';
+import { isOutsideRules } from '../../src/assignments/core/waiting/outside-rules';
 import type { Assignment } from '../../src/assignments/schema/assignment-schema';
 import { assignmentCodec } from '../../src/assignments/store/store';
 import { upgrade } from '../../src/assignments/store/upgrade';
@@ -124,7 +124,7 @@ describe('a removal of the assignee that doesn’t say where it happened', () =>
   });
 
   it('gives work without a rule none', () => {
-    expect(isStranded(open(changed(emptied, () => ({ routing: undefined }))), 0)).toBe(false);
+    expect(isOutsideRules(open(changed(emptied, () => ({ routing: undefined }))), 0)).toBe(false);
   });
 
   it('has the work item read once it is assigned again', () => {

@@ -141,12 +141,16 @@ it('keeps a delegation that names an email address, or has been ended or announc
   }
 });
 
-/** A rewrite drops an approval's `lostAccess` and an approver's `wasCleared`, which nothing reads, and renames a value. */
-const asRewritten = (data: unknown): unknown =>
-  JSON.parse(JSON.stringify(data), (key, member) => {
+/** A rewrite drops an approval's `lostAccess` and an approver's `wasCleared`, which nothing reads. It also renames. */
+function asRewritten(data: unknown): unknown {
+  const renamed = JSON.stringify(data)
+    .replaceAll('"barred":', '"ineligible":')
+    .replaceAll('"isDormant":', '"isSuspended":');
+  return JSON.parse(renamed, (key, member) => {
     if (key === 'notRenewed' && member === 'succeeded') return 'has-successor';
     return ['lostAccess', 'wasCleared'].includes(key) ? undefined : member;
   });
+}
 
 /** A run on existing pages and a kept version are stored among the definitions, and a bundle among the assignments. */
 const OTHER_KINDS = /^(existing-|def-.*#|bdl-)/;
@@ -171,7 +175,7 @@ it.each(Object.entries(rewrites))('loses no data when rewriting any stored %s', 
 });
 
 it.each(Object.entries({ approval, assignment }))('has an example of every member of a stored %s', (name, schema) => {
-  const examples = recordsOf(name).flatMap(({ value }) => Object(value.data)[name] ?? []);
+  const examples = recordsOf(name).flatMap(({ value }) => Object(asRewritten(value.data))[name] ?? []);
 
   expect(membersWithoutExample(schema, examples)).toEqual([]);
 });
@@ -179,7 +183,7 @@ it.each(Object.entries({ approval, assignment }))('has an example of every membe
 it('notices a nested member that has no example', () => {
   const withoutLastFile = (key: string, value: unknown) => (key === 'lastFile' ? undefined : value);
   const examples = recordsOf('approval').map(
-    ({ value }) => JSON.parse(JSON.stringify(value.data, withoutLastFile)).approval,
+    ({ value }) => JSON.parse(JSON.stringify(asRewritten(value.data), withoutLastFile)).approval,
   );
 
   expect(membersWithoutExample(approval, examples)).toEqual(['steps.approvers.decision.lastFile']);

@@ -58,7 +58,7 @@ expectTypeOf({
   'plan-prompts': WORDS,
   'note-renewal-attempt': 'wait',
   'end-edit-renewal': 'wait',
-  'make-dormant': WORDS,
+  suspend: WORDS,
   'stop-loop': WORDS,
 } satisfies Played<ApprovalCommand['type'] | ApprovalPersonCommand['type']>);
 

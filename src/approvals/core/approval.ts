@@ -16,7 +16,7 @@ export function effectsOf({ status, terms }: Pick<Approval, 'status' | 'terms'>)
 }
 
 /** Work that was finished since its first approval must not go back to where that approval had sent it. */
-export const isSparedByRenewal = (approval: Approval, { type }: Effect): boolean =>
+export const isSkippedByRenewal = (approval: Approval, { type }: Effect): boolean =>
   type === 'transition' && approval.status === 'approved' && approval.keepsStatus === true;
 
 /** The deadline for undoing a decision that closed its step. */
@@ -74,14 +74,14 @@ export const awaitsRestore = (approval: Approval): boolean =>
 
 /**
  * Whether the subject was deleted after the outcome, and Baton hasn't seen it since. Only in format 2 and earlier, an
- * approved approval can still say `subjectDeleted` after a restoration, but isn't dormant then.
+ * approved approval can still say `subjectDeleted` after a restoration, but isn't suspended then.
  */
-export const isSubjectGone = ({ subjectDeleted, status, isDormant }: Approval): boolean =>
-  subjectDeleted === true && (status !== 'approved' || isDormant === true);
+export const isSubjectGone = ({ subjectDeleted, status, isSuspended }: Approval): boolean =>
+  subjectDeleted === true && (status !== 'approved' || isSuspended === true);
 
-/** Whether the subject is deleted, or Baton has reported that it can't open it. A dormant approval reports nothing. */
+/** Whether the subject is deleted, or Baton has reported that it can't open it. A suspended one reports nothing. */
 export const isOutOfReach = (approval: Approval): boolean =>
-  isSubjectGone(approval) || (approval.unreadable !== undefined && !approval.isDormant);
+  isSubjectGone(approval) || (approval.unreadable !== undefined && !approval.isSuspended);
 
 export const TRIAL = toDefinitionId('trial');
 

@@ -39,7 +39,7 @@ export type Staffing = {
   /** One working day from now. Set only if someone is away. */
   readonly workdayEnd?: Instant;
   /** Everyone who may not decide. `excluded` has only those whom the step would otherwise ask. */
-  readonly barred?: readonly ExcludedPerson[];
+  readonly ineligible?: readonly ExcludedPerson[];
   /** The people who are outsiders if they can't open the work item. */
   readonly outside?: readonly PersonId[];
   readonly named?: Step['named'];
@@ -238,7 +238,7 @@ export type ApprovalCommand =
   /** The renewal that was planned for `renewAt` has started or isn't needed, unless `because` says why it failed. */
   | { readonly type: 'end-edit-renewal'; readonly renewAt?: Instant; readonly because?: EditRenewalFault }
   /** Ends the turns about edits and lost access, because the definition was archived. */
-  | { readonly type: 'make-dormant' }
+  | { readonly type: 'suspend' }
   /** Records that an automatic start was skipped, because Baton's own changes would restart the approval endlessly. */
   | { readonly type: 'stop-loop' }
   /** Records whether the subject is done or archived, and since when if the product reports it. */

@@ -29,8 +29,8 @@ import type { Approval, ClosedApproval, PendingApproval } from './model';
 import { updateSilencePeriods } from './steps/round';
 import { noteRowObjections } from './table/row-objections';
 import { type ApprovalCommandTime, type ApprovalTransition, andThen } from './transition';
-import { endEditRenewal, makeDormant } from './turns/commands';
-import { followSparedPeople } from './whom-to-ask/follow-spared';
+import { endEditRenewal, suspend } from './turns/commands';
+import { followReserve } from './whom-to-ask/follow-reserve';
 import { withLookupsForUncoveredSeats } from './whom-to-ask/uncovered-seats';
 
 /** Applies one command. Pure: the same approval, command and instant always give the same transition or refusal. */
@@ -48,7 +48,7 @@ export function decide(
     const next = trackTimers(approval, updated, now.at);
     const isOneFewerAwaited = command.type === 'decide' || command.type === 'remove-approver';
     const covered = isOneFewerAwaited ? withLookupsForUncoveredSeats(approval, next) : next;
-    const separated = separateDuties(approval, { ...noted, next: followSparedPeople(approval, covered) }, now.at);
+    const separated = separateDuties(approval, { ...noted, next: followReserve(approval, covered) }, now.at);
     return ok(startRestartReminders(approval, endClearedQuestions(approval, separated, now.at)));
   }
   return ok({ ...decided.value, next: keepFinalOutcome(approval, decided.value.next) });
@@ -107,8 +107,8 @@ function dispatch(
       return noteRenewalAttempt(approval, command, at);
     case 'end-edit-renewal':
       return endEditRenewal(approval, command, at);
-    case 'make-dormant':
-      return makeDormant(approval);
+    case 'suspend':
+      return suspend(approval);
     // Only reports that an automatic start was skipped, because Baton's own changes would repeat it endlessly.
     case 'stop-loop':
       return ok({ next: approval, events: [{ type: 'approval.loop-stopped' }] });

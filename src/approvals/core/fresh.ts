@@ -39,7 +39,7 @@ export type SubjectReading = {
   readonly isMinor: boolean;
   /** Who made the edits, or uploaded the files, that are new to the approval. */
   readonly authors?: PageAuthors;
-  /** Today's definition, if the approval is dormant or its page was edited. `renews` asks again by itself. */
+  /** Today's definition, if the approval is suspended or its page was edited. `renews` asks again by itself. */
   readonly definition?: 'renews' | 'active' | 'archived';
   /** The steps of today's definition, if that `renews`. */
   readonly renewalSteps?: readonly StepDefinition[];

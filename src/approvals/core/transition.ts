@@ -29,7 +29,7 @@ import {
   toOpenStep,
 } from './steps/steps';
 import { tiedIn } from './steps/vote';
-import { needsSparedPeople, peopleToSpare } from './whom-to-ask/spared-people';
+import { needsReserve, reserveCandidates } from './whom-to-ask/reserve';
 
 /**
  * The moves that all commands share: opening and closing steps, and closing the approval. Each returns a transition,
@@ -76,8 +76,8 @@ export function advance(approval: PendingApproval, at: Instant, by: ApprovalActo
 function reachStep(approval: PendingApproval, index: number, at: Instant): ApprovalTransition {
   const step = approval.steps[index];
   if (step === undefined) return { next: approval, events: [] };
-  const listsPersonToSpare = step.approvers.some(({ id }) => peopleToSpare(approval, index).includes(id));
-  if (needsLookup(step) || listsPersonToSpare) {
+  const listsReserveCandidate = step.approvers.some(({ id }) => reserveCandidates(approval, index).includes(id));
+  if (needsLookup(step) || listsReserveCandidate) {
     const resolving: Step = { ...termsOf(step), status: 'resolving', reachedAt: at };
     return { next: withStep(approval, index, resolving), events: [{ type: 'step.reached', step: index }] };
   }
@@ -187,9 +187,9 @@ export function reevaluateStep(
   }
 }
 
-/** A lookup may bring in people whom the step has spared. One that is due anyway may bring in those of `instead`. */
+/** A lookup may bring in the people in reserve. One that is due anyway may bring in those of `instead`. */
 const mayLookupHelp = (approval: Approval, index: number, step: OpenStep): boolean =>
-  needsSparedPeople(approval, index, step) || (step.instead !== undefined && step.staffedAt === LOOKUP_DUE);
+  needsReserve(approval, index, step) || (step.instead !== undefined && step.staffedAt === LOOKUP_DUE);
 
 export function closeStep(
   approval: PendingApproval,

@@ -86,12 +86,12 @@ async function* scanSpace(
 /** Any other approved approval finds out by itself, when it reads its subject for an edit or a renewal. */
 function needsPause(approval: Approval): boolean {
   if (approval.status === 'pending') return approval.subjectArchive === undefined;
-  return approval.status === 'approved' && !approval.isDormant && hasReasonForTurn(approval);
+  return approval.status === 'approved' && !approval.isSuspended && hasReasonForTurn(approval);
 }
 
 function needsResuming(approval: Approval): boolean {
   if (approval.status === 'pending') return approval.subjectArchive === archiveOfSpace(approval.subject.kind);
-  return awaitsUnarchiving(approval) || (approval.isDormant === true && !approval.listing?.isRetired);
+  return awaitsUnarchiving(approval) || (approval.isSuspended === true && !approval.listing?.isRetired);
 }
 
 /** Costs no REST points, so reminders pause even while the quota is low. */
@@ -103,7 +103,7 @@ async function pause({ approvals }: Deps, { id }: Approval, space: SpaceRef): Pr
     stored,
     stored.state.status === 'pending'
       ? { type: 'note-closed', archive: archiveOfSpace(space.kind) }
-      : { type: 'make-dormant' },
+      : { type: 'suspend' },
   );
   if (outbox.length > 0) await approvals.queueRelay(id);
 }

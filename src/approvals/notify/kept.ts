@@ -10,7 +10,7 @@ export type KeptOfApproval = {
     | 'status id requester startedAt unchangedIn changedFrom lastDenial movedFrom onlySpace missingSteps outdatedAt'
     | 'subjectDeleted startedClosed subjectClosedAt undoEndedAt reopenedIn routineAfter quotesFrom reporter'
     | 'hasOtherReporter formerRequesters requesterSince firstRequester wasRequestedByHand afterEdit approvedBefore'
-    | 'hasUnknownEditors authorsKnownTo isDormant resumedAt startObstacle objectors ownerStandsIn automatic runBy'
+    | 'hasUnknownEditors authorsKnownTo isSuspended resumedAt startObstacle objectors ownerStandsIn automatic runBy'
     | 'follows line closedAt finalAt settled cancelled keepsStatus subjectRestored validUntil validity notRenewed isApprovedRenumbered'
     | 'subjectArchive authors archiveCheckAt reopenedBy byRule isScripted';
   steps: KeptOfStep;
@@ -82,7 +82,7 @@ type KeptOfStep = {
   quorum: { _: 'type fail pass percent people'; rules: 'type pass percent people' };
   allow: 'requestChanges abstain';
   named: 'id key at requester';
-  barred: 'id because isCustomer isVoter';
+  ineligible: 'id because isCustomer isVoter';
   outsiders: 'domains';
   vote: { _: 'choice tie moderator'; options: 'name rejects' };
   when: { _: 'op fact values ids spaceIds unconfirmed value'; of: KeptWhole; valueIds: 'name id' };
@@ -103,7 +103,7 @@ type KeptOfStep = {
 /** A hidden message quotes no one's `reason`. A reader from outside gets only the one for which they were `called`. */
 type KeptOfApprover = {
   _:
-    | 'id round addressIgnored barred outside isUnnamed byAdmin objectedIn hasObjected askedAbout space'
+    | 'id round addressIgnored ineligible outside isUnnamed byAdmin objectedIn hasObjected askedAbout space'
     | 'formerReporter isForFormerRow inPlaceOf added onTop isEditor isInstead backFrom';
   delegates: 'id until enteredBy timeZone';
   called: 'by reason';

@@ -198,7 +198,7 @@ async function findSuccessor(
 ): Promise<{ readonly requestId: string; readonly successor?: StoredApproval }> {
   const load = (requestId: string) => approvals.load(approvalId(former.subject, former.definition, requestId));
   const ownRequestId = ownRequestIdOf(former, request);
-  // A later turn to request approval begins after a failed request, or when a dormant approval resumes.
+  // A later turn to request approval begins after a failed request, or when a suspended approval resumes.
   const isFirstTurn = former.edited?.after === undefined && former.resumedAt === undefined;
   if (restartsOnce(former) && isFirstTurn) return { requestId: ownRequestId, successor: await load(ownRequestId) };
   if (!hasSharedTurn(former)) {

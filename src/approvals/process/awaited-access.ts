@@ -5,14 +5,14 @@ import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { Staffing } from '../core/command';
 import type { Approval, Step } from '../core/model';
 import { areEnough } from '../core/steps/quorum';
-import { peopleToSpare } from '../core/whom-to-ask/spared-people';
+import { reserveCandidates } from '../core/whom-to-ask/reserve';
 
 /** A lookup has to end in time. People beyond this number count as having access. */
 const MAX_CHECKED = 20;
 
 /**
  * Finds the people without access among those on whom a step relies in place of someone else: the delegates of absent
- * approvers, and the colleagues for whom a person is spared. Any other step costs no call.
+ * approvers, and the colleagues for whom a person is in reserve. Any other step costs no call.
  */
 export async function findAwaitedWithoutAccess(
   access: Pick<SubjectAccess, 'fetchAccess'>,
@@ -31,7 +31,7 @@ export async function findAwaitedWithoutAccess(
   await inParallelUpTo(MANY_AT_ONCE, delegates.filter((id) => !isAway(id)).slice(0, MAX_CHECKED), checkAccess);
 
   const able: PersonId[] = [];
-  for (const colleague of colleaguesOfSpared(approval, step, undecided).slice(0, MAX_CHECKED)) {
+  for (const colleague of colleaguesOfReserve(approval, step, undecided).slice(0, MAX_CHECKED)) {
     if (areEnough(step.quorum, able)) break;
     await checkAccess(colleague);
     if (!withoutAccess.has(colleague) && !isAway(colleague)) able.push(colleague);
@@ -40,11 +40,11 @@ export async function findAwaitedWithoutAccess(
   return isNews ? [...withoutAccess].toSorted() : undefined;
 }
 
-/** The approvers on whom the step may rely so as to spare someone, beginning with those whom it would rather ask. */
-function colleaguesOfSpared(approval: Approval, step: Step, undecided: Staffing['people']): readonly PersonId[] {
+/** The approvers who may let the step hold someone in reserve, beginning with those whom it would rather ask. */
+function colleaguesOfReserve(approval: Approval, step: Step, undecided: Staffing['people']): readonly PersonId[] {
   const approvers = undecided.map(({ id }) => id);
   const delegates = undecided.flatMap((seat) => seat.delegates.map(({ id }) => id));
-  const ranked = [...new Set(peopleToSpare(approval, approval.steps.indexOf(step)))];
+  const ranked = [...new Set(reserveCandidates(approval, approval.steps.indexOf(step)))];
   const [first, ...others] = ranked.filter((id) => approvers.includes(id) || delegates.includes(id));
   if (first === undefined) return [];
   return [

@@ -22,7 +22,7 @@ import { quorumResultOf, seatsOnOpening } from '../core/steps/quorum';
 import { uncoveredAbsenceOf } from '../core/steps/stand-in';
 import { exclusionReason, groupsOf, toOpenStep } from '../core/steps/steps';
 import { neededStaffing } from '../core/whom-to-ask/instead';
-import { withoutSparedPeople } from '../core/whom-to-ask/spared-people';
+import { withoutReserve } from '../core/whom-to-ask/reserve';
 import type { Confinement } from '../definition/space/confinement';
 import { type RuleResult, rulePreviewText } from '../notify/words/rule';
 import { stepConditionText } from '../notify/words/step-condition';
@@ -110,7 +110,7 @@ export function createDryRun({
 
     const eligible = neededStaffing(approval, index, lookup.staffing);
     const opening = { ...toOpenStep(step, clock.now()), withoutAccess: eligible.withoutAccess };
-    const staffing = withoutSparedPeople(approval, { index, step: opening }, eligible, clock.now());
+    const staffing = withoutReserve(approval, { index, step: opening }, eligible, clock.now());
     const { excluded, away } = staffing;
     const stepSeats = { approvers: staffing.people, withoutAccess: staffing.withoutAccess };
     const people = staffing.people.map((person) => ({
@@ -147,8 +147,8 @@ export function createDryRun({
 function moderatorExclusionIn(approval: Approval, step: Step, staffing?: Staffing): DryRunStep['moderatorExclusion'] {
   const { vote, exclude } = step;
   if (vote?.tie !== 'moderator' || vote.moderator === undefined) return undefined;
-  const { excluded, barred } = staffing ?? step;
-  return exclusionReason(approval, { exclude, excluded, barred }, vote.moderator);
+  const { excluded, ineligible } = staffing ?? step;
+  return exclusionReason(approval, { exclude, excluded, ineligible }, vote.moderator);
 }
 
 type LoadApprovals = (subject: Subject) => Promise<readonly { readonly state: Approval }[]>;

@@ -24,7 +24,7 @@ import { excludedDeciders } from '../core/steps/eligibility';
 import type { NamingProblem } from '../core/steps/naming-problems';
 import { addressProblem } from '../core/steps/outsiders';
 import { requestedFor } from '../core/steps/reporter';
-import { barredBy } from '../core/steps/staffing';
+import { ineligibleIn } from '../core/steps/staffing';
 import { currentApprovers } from '../core/steps/steps';
 import type { StoredApproval } from '../store/store';
 import { involvedIn } from './involved-people';
@@ -82,18 +82,18 @@ export function createNamedPeople(deps: Deps) {
     await savePreviousAddressOwner(step, named);
     if (named === undefined) return { problem };
 
-    const excluded = [...barredBy({ ...approval, involved: involvedIn(approval, step, state), exclude }).keys()];
+    const excluded = [...ineligibleIn({ ...approval, involved: involvedIn(approval, step, state), exclude }).keys()];
     // An edit is no fault of the address. The step treats its editor like any other, whose edit the requester can accept.
     const hasEdited = editorsAmongRequesters(approval).some((id) => id === named.id);
-    const barred = [
+    const ineligible = [
       ...excluded.filter((id) => id !== named.id || !hasEdited),
       ...excludedDeciders(approval, approval.steps.indexOf(step)),
     ];
     const hasSeat = currentApprovers(step).some(({ id }) => id === named.id);
     // Comparing addresses costs REST points. A daily lookup skips that for an approver, whose decision is checked
     // anyway.
-    const skipsComparison = hasSeat && isDaily && !barred.includes(named.id);
-    const exclusion = skipsComparison ? undefined : await checkExclusion(named.id, barred);
+    const skipsComparison = hasSeat && isDaily && !ineligible.includes(named.id);
+    const exclusion = skipsComparison ? undefined : await checkExclusion(named.id, ineligible);
     const obstacle = exclusion ?? addressProblem(approval, step, named.id);
     if (obstacle) return { named, problem: obstacle };
     // Only a new approver needs access. One who loses it keeps their seat.
@@ -162,14 +162,14 @@ export function createNamedPeople(deps: Deps) {
     return { named: { ...(await resolveAddress(address, approval, step, account)), requester, at: clock.now() } };
   }
 
-  /** Compares IDs, and then addresses without their `+tag`, so that a barred person can't get in under an alias. */
-  async function checkExclusion(person: PersonId, barred: readonly PersonId[]): Promise<NamingProblem | undefined> {
-    if (barred.includes(person)) return 'named-excluded';
-    const all = [...new Set([person, ...barred])];
+  /** Compares IDs, and then addresses without their `+tag`, so that no ineligible person gets in under an alias. */
+  async function checkExclusion(person: PersonId, ineligible: readonly PersonId[]): Promise<NamingProblem | undefined> {
+    if (ineligible.includes(person)) return 'named-excluded';
+    const all = [...new Set([person, ...ineligible])];
     const addresses = await fetchEmailAddresses(jira, all);
     if (addresses === undefined) return 'named-unchecked';
-    const [address, ...barredAddresses] = all.map((id) => withoutPlusTag(addresses.get(id) ?? id).toLowerCase());
-    if (barredAddresses.some((barredAddress) => barredAddress === address)) return 'named-excluded';
+    const [address, ...ineligibleAddresses] = all.map((id) => withoutPlusTag(addresses.get(id) ?? id).toLowerCase());
+    if (ineligibleAddresses.some((ineligibleAddress) => ineligibleAddress === address)) return 'named-excluded';
 
     // Apps and closed accounts have no address. If an active person has none, the comparison was incomplete.
     const withoutAddress = all.flatMap((id) => (isExternal(id) || addresses.has(id) ? [] : [id]));

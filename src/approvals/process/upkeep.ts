@@ -321,9 +321,9 @@ export function createApprovalUpkeep(deps: Deps) {
   async function noteUnreadable(onSubject: readonly StoredApproval[], isBulk = false): Promise<void> {
     const unaware = onSubject.filter(({ state }) => assumesSubjectIsReadable(state));
     await inSequence(unaware, async (stored) => {
-      // An approval of an archived definition becomes dormant, so that the lost access is no one's turn.
+      // An approval of an archived definition is suspended, so that the lost access is no one's turn.
       const isArchived = (await readDefinitionState(deps, stored.state)) === 'archived';
-      const current = isArchived ? await approvals.note(stored, { type: 'make-dormant' }) : stored;
+      const current = isArchived ? await approvals.note(stored, { type: 'suspend' }) : stored;
       await processAndRelay(current, { reads: true, isBulk });
     });
   }
@@ -394,7 +394,7 @@ export function createApprovalUpkeep(deps: Deps) {
       const state = known ?? (await deps.subjects.read(approval.subject));
       if (state === undefined) return { stored, obstacle: approval.startObstacle };
       const obstacle = await tryNextStart(deps, approval, state);
-      const isInMessages = asksForRequest(approval) && !approval.isDormant;
+      const isInMessages = asksForRequest(approval) && !approval.isSuspended;
       return { stored: isInMessages ? await approvals.noteStartObstacle(stored, obstacle) : stored, obstacle };
     } catch (error) {
       log.warn('upkeep-failed', { record: stored.id, ...describeError(error) });

@@ -120,13 +120,13 @@ const subjectCondition = {
 };
 
 /**
- * Whether anyone can be asked to act. Only a closed approval becomes dormant. The read that finds the cause gone clears
- * `isDormant` and sets `resumedAt`. An undo clears `isDormant` too, but nothing clears `resumedAt`.
+ * Whether anyone can be asked to act. Only a closed approval can be suspended. The read that finds the cause gone clears
+ * `isSuspended` and sets `resumedAt`. An undo clears `isSuspended` too, but nothing clears `resumedAt`.
  */
 const turnObstacles = {
   /** Set while edits and lost access are no one's turn, because the subject or the definition is archived or deleted. */
-  isDormant: optionalTrue,
-  /** When the approval last stopped being dormant. */
+  isSuspended: optionalTrue,
+  /** When the approval last stopped being suspended. */
   resumedAt: optionalInstant,
   /**
    * Why a new request in place of this one would be refused. It is set or cleared by each read of the subject, by

@@ -44,7 +44,7 @@ const decision = z.object({
   /** Set if a pause has extended the undo window. `extendedFor` is the end of that pause. */
   undo: optionalLazy(() => z.object({ until: instant, extendedFor: instant })),
 });
-/** `reported` and `wrote` are for an author whom the step only spares. See `whom-to-ask/spared-people.ts`. */
+/** `reported` and `wrote` are for an author who is only in reserve. See `whom-to-ask/reserve.ts`. */
 const exclusion = z.enum([...definedExclusion.options, 'inactive', 'reported', 'wrote']);
 /** Why and when an approver gave up their seat, and to whom. */
 const departure = optionalLazy(() =>
@@ -132,7 +132,7 @@ const lookedUp = {
    * Set while an approver who was added by hand may not decide. They keep their seat, so the step can't pass without
    * it, and it can be reassigned. It blocks their decision, so the first lookup that finds them eligible clears it.
    */
-  barred: z.optional(exclusion),
+  ineligible: z.optional(exclusion),
   /** Set while the approver has edited the page, and is asked only so that they can object. */
   isEditor: optionalTrue,
   /** Set if only the step's `instead` names the approver. See `whom-to-ask/instead.ts`. */

@@ -41,8 +41,8 @@ export const checkedPeople = {
   reporter: z.optional(z.nullable(account)),
   /**
    * Who wrote the subject: see `whom-to-ask/authors.ts`. Set at the start, if a step excludes the requester.
-   * Only in format 2 and earlier, it can be missing then too, so that steps spare neither authors nor the approvers of
-   * other steps.
+   * Only in format 2 and earlier, it can be missing then too, so that steps hold neither authors nor the approvers of
+   * other steps in reserve.
    */
   authors: optionalLazy(() => z.array(account)),
   /** `since` is when Baton first saw this person as the owner. */

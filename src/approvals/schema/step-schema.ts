@@ -102,8 +102,8 @@ const clock = z.object({
 
 /**
  * Who is asked. The start lists the `approvers` that are known by name, and opening the step sets `places`. Each lookup
- * (`commands/staff.ts`) merges its result into `approvers`, and replaces `named`, `excluded`, and `barred`. A decision
- * in another step can add to the last two.
+ * (`commands/staff.ts`) merges its result into `approvers`, and replaces `named`, `excluded`, and `ineligible`. A
+ * decision in another step can add to the last two.
  */
 const people = {
   approvers: z.array(approver),
@@ -117,9 +117,9 @@ const people = {
   excluded: z.array(excluded),
   /**
    * People who may not decide in this step, including some that it would not ask, such as its moderator. Unlike an
-   * approver's `barred`, this holds no seat. Omitted if there are none.
+   * approver's `ineligible`, this holds no seat. Omitted if there are none.
    */
-  barred: z.optional(z.array(excluded)),
+  ineligible: z.optional(z.array(excluded)),
 };
 
 /** What outlasts a round. Written by the event that each names. Only `aheadOf` is cleared, on going back to wait. */

@@ -176,8 +176,8 @@ function approverLine(step: Step, approver: Approver, timeline: Timeline, commen
     return `${name} ${state}: ${excludedText(notAsked, timeline.subject.kind)}`;
   }
   if (left !== undefined) return `${name} ${leftText(step, { id, left }, timeline)} ${slackDate(left.at)}`;
-  if (approver.barred !== undefined)
-    return `${name} cannot decide, and ${excludedText({ because: approver.barred }, timeline.subject.kind)}`;
+  if (approver.ineligible !== undefined)
+    return `${name} cannot decide, and ${excludedText({ because: approver.ineligible }, timeline.subject.kind)}`;
   return `${name} ${undecidedText(step, approver)}${delegatesText(step, delegates, timeline)}`;
 }
 

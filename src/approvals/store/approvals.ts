@@ -60,7 +60,7 @@ export type StartRequest = CarriedOver & {
 /** Internal commands that need no fresh facts and can't approve anything. */
 type InternalCommand =
   | Extract<ApprovalCommand, { type: 'plan-prompts' | 'note-requester' | 'note-renewal-attempt' | 'stop-loop' }>
-  | Extract<ApprovalCommand, { type: 'end-edit-renewal' | 'make-dormant' }>
+  | Extract<ApprovalCommand, { type: 'end-edit-renewal' | 'suspend' }>
   | Extract<ApprovalCommand, { type: 'note-closed'; archive: string }>
   /** Only for a closed approval that isn't approved, and whose subject is back. */
   | { readonly type: 'note-access'; readonly isReadable: true }

@@ -88,7 +88,7 @@ function lastReportedEdit({ approval: { changed }, owed }: EarlierRecord): objec
 
 /** A record that began in format 1 or 2 can lack these members even after it was rewritten in format 3, 4, or 5. */
 function toFormat6(record: EarlierRecord): EarlierRecord {
-  const conversions = [withClosingFacts, withAnswerers, withHasSuccessor];
+  const conversions = [withClosingFacts, withAnswerers, withHasSuccessor, withRenamedMembers];
   return { ...record, approval: conversions.reduce((approval, convert) => convert(approval), record.approval) };
 }
 
@@ -147,4 +147,14 @@ function withHasSuccessor(approval: EarlierApproval): EarlierApproval {
   const renamed = notRenewed === 'succeeded' ? { ...approval, notRenewed: 'has-successor' } : approval;
   if (edited?.notRenewed?.because !== 'succeeded') return renamed;
   return { ...renamed, edited: { ...edited, notRenewed: { ...edited.notRenewed, because: 'has-successor' } } };
+}
+
+/** `isSuspended` was called `isDormant`, and `ineligible` was called `barred`, in a step and in its approvers. */
+function withRenamedMembers({ isDormant, ...approval }: EarlierApproval): EarlierApproval {
+  const steps = approval.steps.map(({ barred, ...step }) => ({
+    ineligible: barred,
+    ...step,
+    approvers: step.approvers.map(({ barred, ...approver }) => ({ ineligible: barred, ...approver })),
+  }));
+  return { isSuspended: isDormant, ...approval, steps };
 }

@@ -43,8 +43,8 @@ import { toStuckView } from './stuck-view';
 import { toTurnsView } from './turn-view';
 import {
   asksText,
-  barredText,
   extraApproversText,
+  ineligibleText,
   leftText,
   neverAskedText,
   quorumText,
@@ -346,7 +346,7 @@ function toApproverView(
     notice: request && toNoticeView(request, context.words),
     left: approver.left && reason ? neverAskedText(reason) : noLongerAskedText(step, approver, context),
     notAsked: notAsked?.mayBeAsked ? undefined : reason,
-    spared: notAsked?.mayBeAsked ? reason : undefined,
+    reserveReason: notAsked?.mayBeAsked ? reason : undefined,
     removal,
     added,
     onTop,
@@ -366,7 +366,7 @@ function predecessorOf({ approvers }: Step, person: PersonId): ApproverView['pre
 /** Why this person is no longer asked or cannot answer. */
 function noLongerAskedText(
   { excluded }: Step,
-  { id, left, decision, barred }: Approver,
+  { id, left, decision, ineligible }: Approver,
   { subject }: StepContext,
 ): string | undefined {
   if (left !== undefined)
@@ -375,7 +375,7 @@ function noLongerAskedText(
       excluded.find((person) => person.id === id),
       subject.kind,
     );
-  return decision === undefined && barred !== undefined ? barredText(barred, subject.kind) : undefined;
+  return decision === undefined && ineligible !== undefined ? ineligibleText(ineligible, subject.kind) : undefined;
 }
 
 function toDecisionView(decision: Decision, { vote }: Step, context: StepContext): DecisionView {

@@ -70,7 +70,7 @@ export type ApproverView = {
   /** Why the step has never asked this person, or won't when it opens. Follows their name. */
   notAsked?: string;
   /** Why a step that hasn't opened will ask this person only if their colleagues can't decide. Follows their name. */
-  spared?: string;
+  reserveReason?: string;
   /** The Jira admin who removed this approver, and the reason. */
   removal?: { by: string; reason?: string };
   added?: 'by-hand' | 'escalation';

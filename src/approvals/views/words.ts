@@ -131,7 +131,7 @@ export function leftText(
 export const neverAskedText = (reason: string): string => `Not asked: this person ${reason}.`;
 
 /** For an approver who was added by hand and is still listed. */
-export const barredText = (because: ExcludedPerson['because'], kind: Subject['kind']): string =>
+export const ineligibleText = (because: ExcludedPerson['because'], kind: Subject['kind']): string =>
   `Cannot decide: this person ${excludedText({ because }, kind)}. An admin can reassign it.`;
 
 type Kind = Subject['kind'];

@@ -25,9 +25,9 @@ import { endRelief, syncUrgency, watchDueTimes } from './waiting/attend';
 import { applyDeferral, overridesNotYet, poolToNotify } from './waiting/defer';
 import { watchEmptied } from './waiting/emptied';
 import { reviewPlacement } from './waiting/misplaced';
+import { adoptOutsideRules, adoptUnderRule, homeRuleOf, standbyRuleOf } from './waiting/outside-rules';
 import { repeatEscalationIfResumed } from './waiting/resumed';
 import { watchStart } from './waiting/start-clock';
-import { adoptStranded, adoptUnderRule, homeRuleOf, standbyRuleOf } from './waiting/stranded';
 
 /**
  * Decides what happens next to one assignment, whatever made it due. The router calls `rosterRequestFor` to learn whom
@@ -112,7 +112,7 @@ export function reconsider(before: AssignmentTransition, facts: RoutingFacts, ro
 
 /** Settles whether the work is urgent, and gives work without a rule one if it needs that. */
 function prepare(before: AssignmentTransition, facts: RoutingFacts, roster: Roster): AssignmentTransition {
-  const prepared = adoptStranded(trackUrgent(applySettings(before, facts), facts, roster), facts, roster);
+  const prepared = adoptOutsideRules(trackUrgent(applySettings(before, facts), facts, roster), facts, roster);
   const { rules, item, isLicensed } = facts;
   if (isRouted(prepared.next, facts) || rules === undefined || item === undefined) return prepared;
   const match = isLicensed ? rules.switched.match(item) : undefined;
@@ -167,7 +167,7 @@ export function rosterRequestFor(transition: AssignmentTransition, facts: Routin
 
 function rosterForSearch(transition: AssignmentTransition, facts: RoutingFacts): RosterRequest {
   const assignment = applySettings(transition, facts).next;
-  // "Stranded" work arrived with an assignee, who may be gone, and has no pool yet. It needs the pools that may adopt it.
+  // Work outside the rules has no pool yet, and its assignee may be gone. It needs the pools that may adopt it.
   const standby = standbyRuleOf(assignment, facts);
   if (standby !== undefined) {
     const home = homeRuleOf(transition, facts, standby);

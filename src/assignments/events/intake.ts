@@ -21,7 +21,7 @@ import { positionOf } from '../core/switches';
 import { type AssignmentCommandTime, type AssignmentTransition, begin } from '../core/transition';
 import { asksPersonOnCall } from '../core/urgent/news';
 import { dueAt } from '../core/waiting/due';
-import { isStranded } from '../core/waiting/stranded';
+import { isOutsideRules } from '../core/waiting/outside-rules';
 import { parseSpace, spaceRef } from '../definition/space-row';
 import type { Tables } from '../definition/tables';
 import type { AssignedItem, Assignment } from '../schema/assignment-schema';
@@ -235,7 +235,7 @@ const mayBeNews = ({ isDecisive }: ApprovalChange, assignment: Assignment): bool
 
 /** Edits and approvals matter for open work that Baton routes, and for work that arrived with an assignee while routing was on. */
 const dependsOnEdits = (assignment: Assignment, space: RoutedSpace | undefined): boolean =>
-  dependsOnFacts(assignment) || (space?.isOn === true && isStranded(assignment, space.since));
+  dependsOnFacts(assignment) || (space?.isOn === true && isOutsideRules(assignment, space.since));
 
 /** Open work in a routed space whose edits otherwise don't matter. Without an assignment, it is from before routing. */
 function isAtRest(assignment: Assignment | undefined, space: RoutedSpace): boolean {

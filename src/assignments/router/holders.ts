@@ -5,7 +5,7 @@ import { isArchived, isAsking, leadsOf, nomineeOf } from '../core/assignment';
 import type { Departure } from '../core/codes';
 import { activeHolderOf } from '../core/context';
 import type { HolderCheck, HolderChecks } from '../core/review';
-import { isHeldOutsideRules } from '../core/waiting/stranded';
+import { isHeldOutsideRules } from '../core/waiting/outside-rules';
 import type { Assignment } from '../schema/assignment-schema';
 import type { RouterRun } from './run';
 

@@ -7,7 +7,7 @@ import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import { idOf } from '../../site/subjects/reading/field-value';
 import { hasPendingWrite, holderAndNominee } from '../core/assignment';
 import { type AssignmentTransition, begin, set, setSearch } from '../core/transition';
-import { isHeldOutsideRules } from '../core/waiting/stranded';
+import { isHeldOutsideRules } from '../core/waiting/outside-rules';
 import { type TestedWorkItem, toItem } from '../events/item';
 import { PROPERTY_KEY } from '../notify/state-property';
 import type { AssignedItem, Assignment } from '../schema/assignment-schema';

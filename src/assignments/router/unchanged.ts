@@ -6,7 +6,7 @@ import { confirmByCounts } from '../../clients/atlassian/counting';
 import { OVERLAP_MS } from '../../site/subjects/events/lost-event-search';
 import { assignmentId, isArchived, isWriteRefused, nomineeOf, spaceKeyOf } from '../core/assignment';
 import { dependsOnFacts } from '../core/jira/change';
-import { isEmptiedOutsideRules, isHeldOutsideRules } from '../core/waiting/stranded';
+import { isEmptiedOutsideRules, isHeldOutsideRules } from '../core/waiting/outside-rules';
 import { hasProperty, propertyOf } from '../notify/state-property';
 import type { Assignment } from '../schema/assignment-schema';
 import type { RouterRun } from './run';

@@ -8,10 +8,10 @@ import type { Instant, SlackTeamId } from '../../base/shared/brand';
 import { UnreadableError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import { NEVER } from '../../base/time/instant';
+import { isCutOff, markCutOff, mayHaveEmailCopy } from '../core/cut-off';
 import { emailCopyKey } from '../core/keys';
 import type { Notification } from '../core/model';
 import { settleExpiredClaim } from '../core/progress';
-import { isCutOff, markStranded, mayHaveEmailCopy } from '../core/stranded';
 import { toDeliveryTasks } from '../delivery/due';
 import { type NotificationStore, notificationKey } from '../delivery/store';
 import type { Connections } from '../workspaces/connections';
@@ -21,7 +21,7 @@ import { connectionTask } from './requests/tasks';
 
 /**
  * Finds the open requests and offers in a workspace that is gone, and hands them back to delivery: see
- * `core/stranded.ts`. No index has them, so a chain of tasks reads all notifications. It begins with the newest, which
+ * `core/cut-off.ts`. No index has them, so a chain of tasks reads all notifications. It begins with the newest, which
  * include the pages about urgent work.
  */
 
@@ -64,7 +64,7 @@ export function askAgain(deps: CutOffDeps, step: Step): Promise<void> {
     if (connection !== undefined && isUsable(connection)) return undefined;
 
     const { keys, next } = await findOpenRequests(deps, step, PER_STEP);
-    const results = await inParallel(keys, (key) => strand(deps, team, key));
+    const results = await inParallel(keys, (key) => cutOff(deps, team, key));
     // These rows are due now, so the sweep covers a lost task.
     const tasks = toDeliveryTasks(results.filter((result) => typeof result === 'object'));
     await deps.queue.pushAll(
@@ -128,7 +128,7 @@ const parseReadable = ({ notifications }: CutOffDeps, page: EntityPage['rows']):
   });
 
 /** Reads the row again, because the index can lag. It is `busy` if another invocation is working on it. */
-async function strand(
+async function cutOff(
   { clock, notifications }: CutOffDeps,
   team: SlackTeamId,
   key: string,
@@ -138,7 +138,7 @@ async function strand(
   const row = settleExpiredClaim(stored, clock.now());
   if (!isOpenIn(team, row)) return undefined;
   if (isHeld(row.claim, clock.now())) return 'busy';
-  return (await notifications.replace(markStranded(row, clock.now()))) ?? 'busy';
+  return (await notifications.replace(markCutOff(row, clock.now()))) ?? 'busy';
 }
 
 const isOpenIn = (team: SlackTeamId, row: Notification): boolean => isCutOff(row, (other) => other === team);

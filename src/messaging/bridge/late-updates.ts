@@ -4,9 +4,9 @@ import { queryPages } from '../../base/runtime/paging';
 import type { Instant, SlackTeamId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
 import { NEVER } from '../../base/time/instant';
+import { hasOnlyOldMessage, restoreOldMessage } from '../core/cut-off';
 import type { Notification } from '../core/model';
 import { WHEN_CONNECTED } from '../core/progress';
-import { isLeftStranded, restoreStranded } from '../core/stranded';
 import { loadDueRows, toDeliveryTasks } from '../delivery/due';
 import type { NotificationStore } from '../delivery/store';
 import type { ConnectionEvent } from '../workspaces/events';
@@ -88,7 +88,7 @@ export async function resumeUpdates(
     if (row === undefined || !isLateIn(team, row)) return [];
     await noteStale(row);
     // Its reader had no way to answer until now, so the time to object begins here.
-    const posted = isLeftStranded(row) ? { ...restoreStranded(row, 'sent'), revealedAt: clock.now() } : row;
+    const posted = hasOnlyOldMessage(row) ? { ...restoreOldMessage(row, 'sent'), revealedAt: clock.now() } : row;
     const due = await notifications.replace({ ...posted, retryAt: clock.now() });
     return due === undefined ? [] : [due];
   });
@@ -99,4 +99,6 @@ export async function resumeUpdates(
 }
 
 const isLateIn = (team: SlackTeamId, row: Notification): boolean =>
-  isLeftStranded(row) ? row.stranded?.slack.team === team : row.retryAt === WHEN_CONNECTED && row.slack?.team === team;
+  hasOnlyOldMessage(row)
+    ? row.stranded?.slack.team === team
+    : row.retryAt === WHEN_CONNECTED && row.slack?.team === team;

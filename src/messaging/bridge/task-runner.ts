@@ -25,7 +25,7 @@ type Deps = Parameters<typeof sendTaskList>[0] & {
   engines: readonly SlackEngine[];
   connections: Pick<Connections, 'findByTeam'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'post'>;
-  progress: Pick<ClickProgress, 'begin' | 'clearIfStranded'>;
+  progress: Pick<ClickProgress, 'begin' | 'clearIfStray'>;
   answers: Pick<ReturnType<typeof createLateAnswers>, 'refuse' | 'sendRefusal' | 'sendOnce'>;
   forms: Pick<Forms, 'fill' | 'noteNotShown'>;
   home: Pick<AppHome, 'publish' | 'showDelay' | 'updateIfStale'>;
@@ -54,7 +54,7 @@ export function createTaskRunner(deps: Deps) {
       case 'refusal':
         return answers.sendRefusal(task);
       case 'stranded-progress':
-        return progress.clearIfStranded(task);
+        return progress.clearIfStray(task);
       case 'fill':
         return fillForm(toLoadingForm(task));
       case 'home':

@@ -285,7 +285,7 @@ type RowAccess = {
    * check that finds access clears it. See `delivery/hiding/lost-access.ts`.
    */
   readonly isAccessLost?: true;
-  /** When the message first showed a subject that it had been hiding, or worked again after being stranded. */
+  /** When the message first showed a subject that it had been hiding, or worked again after being cut off. */
   readonly revealedAt?: Instant;
 };
 
@@ -329,7 +329,7 @@ type RowSlackMessages = {
   readonly former?: readonly DirectMessage[];
   /** Messages that Slack no longer lets Baton update. Clicks on their buttons are refused. */
   readonly lost?: readonly { readonly channel: string; readonly ts: string }[];
-  /** The message in a workspace that is gone, until the reader has been asked again. See `stranded.ts`. */
+  /** The message in a workspace that is gone, until the reader has been asked again. See `cut-off.ts`. */
   readonly stranded?: Pick<RowListing, 'list' | 'listedIn'> & { readonly slack: DirectMessage; readonly shown: number };
   /** Set once a reminder has replaced the message at `ts`. `by` is the link to the reminder. */
   readonly replaced?: { readonly ts: string; readonly by: string };

@@ -1,5 +1,6 @@
 import type { Instant } from '../../base/shared/brand';
 import { TOLD_IN_CHANNEL } from './channel/membership';
+import { restoreOldMessage } from './cut-off';
 import { DEACTIVATED } from './digest/digest';
 import {
   NO_EMAIL_COPY,
@@ -12,7 +13,6 @@ import {
 import { isCommentHeldBack, isNoticeHeldBack, isReminderCalledOff } from './next-action';
 import type { Snapshot } from './notifier';
 import { replacesLost, revive, suppress } from './progress';
-import { restoreStranded } from './stranded';
 
 /**
  * A notification is obsolete if it is no longer needed before it is sent, such as a request in a step that has closed.
@@ -62,7 +62,7 @@ export const belongsInInbox = (planned: PlannedNotification, snapshot: Snapshot)
 
 /** Suppresses a pending notification that is no longer needed, and revives it if it is needed again. */
 export function suppressIfObsolete(row: Notification, snapshot: Snapshot): Notification {
-  if (hasEndedWhileStranded(row, snapshot)) return restoreStranded(row, 'sent');
+  if (hasEndedWhileCutOff(row, snapshot)) return restoreOldMessage(row, 'sent');
   // A row that is being sent is left alone, and so is the repost of a message that Slack refuses to update.
   if (row.claim !== undefined || replacesLost(row)) return row;
   // An admin has asked to post an emailed request in Slack too. If it has ended, only that post is canceled.
@@ -80,7 +80,7 @@ export function suppressIfObsolete(row: Notification, snapshot: Snapshot): Notif
 }
 
 /** Whether the reader was about to be asked again, but no longer needs to be. */
-function hasEndedWhileStranded(row: Notification, snapshot: Snapshot): boolean {
+function hasEndedWhileCutOff(row: Notification, snapshot: Snapshot): boolean {
   const isUnsent = row.stranded !== undefined && row.claim === undefined && row.progress.status === 'pending';
   return isUnsent && snapshot.obsoleteReason(row) !== undefined;
 }

@@ -6,6 +6,7 @@ import type { Person } from '../../site/people/core/model';
 import { CLOSED_SINCE } from '../../site/subjects/core/closure';
 import { type ChannelRequestState, chooseChannelOrDirect, TOLD_IN_CHANNEL } from './channel/membership';
 import { fallBackToDirect } from './channel/requests';
+import { dropOldMessage, hasOldMessageTo, restoreOldMessage } from './cut-off';
 import { IN_SHADOW } from './delivery';
 import { withFailedWrite } from './failures/failed-writes';
 import type { DeliveryRoute } from './mechanism';
@@ -29,7 +30,6 @@ import {
   startsWithEmail,
   TOO_MANY,
 } from './next-action';
-import { abandonStranded, isStrandedWith, restoreStranded } from './stranded';
 import { hasWaitedInVain, waitsForService } from './waiting';
 
 /**
@@ -133,7 +133,7 @@ function withFirstSlackUser(
   if (slack.type === 'none') return { ...row, progress: fallBackToEmail(row, slack.reason) };
   if (row.slack?.user === slack.user && row.slack.team === slack.team) return row;
   const reader = { team: slack.team, user: slack.user };
-  if (isStrandedWith(row, reader)) return restoreStranded(row, 'sent');
+  if (hasOldMessageTo(row, reader)) return restoreOldMessage(row, 'sent');
   const restored = restoreRetracted(row, reader);
   if (restored !== undefined) return restored;
 
@@ -178,8 +178,8 @@ export function markDelivered(
   const delivered = { ...unclaimed, shown, asks, attempts: 0, retryAt: 0, progress, hidden, digest };
   const mayHaveNewPost = row.claim?.doing !== 'email' || ('reason' in progress && progress.reason === NOT_SEEN);
   return mayHaveNewPost
-    ? abandonStranded({ ...delivered, slack: slack ?? row.slack })
-    : restoreStranded(delivered, 'fallen-back');
+    ? dropOldMessage({ ...delivered, slack: slack ?? row.slack })
+    : restoreOldMessage(delivered, 'fallen-back');
 }
 
 /** The mention has reached its reader, so the row keeps its status however the edit went. */

@@ -5,6 +5,7 @@ import { type Instant, isExternal, type PersonId, toPersonId } from '../../base/
 import { ConflictError } from '../../base/shared/errors';
 import { withoutNewer } from '../../base/shared/newer-rows';
 import { NEVER } from '../../base/time/instant';
+import { hasOnlyOldMessage } from '../core/cut-off';
 import { isFailedWrite } from '../core/failures/failed-writes';
 import { requestKey } from '../core/keys';
 import {
@@ -21,7 +22,6 @@ import { nextDueAt } from '../core/next-action';
 import type { ReaderGroup } from '../core/notifier';
 import { WHEN_CONNECTED } from '../core/progress';
 import { isUnsent } from '../core/quiet';
-import { isLeftStranded } from '../core/stranded';
 import { IN_OUTBOX } from './due';
 import { parseRow, STORED_REQUEST_KIND, toStoredKind } from './row-schema';
 
@@ -246,7 +246,7 @@ export function toWrite(notification: Notification): EntityWrite {
 function dueAtOf(row: Notification): number {
   if (isInOutbox(row)) return IN_OUTBOX;
   if (awaitsReport(row)) return row.createdAt;
-  if (isLeftStranded(row)) return WHEN_CONNECTED;
+  if (hasOnlyOldMessage(row)) return WHEN_CONNECTED;
   // A failed action has no next operation, but Baton comes back to it: see `failures/recovery.ts`.
   return nextDueAt(row) ?? (isFailedWrite(row) ? row.retryAt : NEVER);
 }

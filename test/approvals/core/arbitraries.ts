@@ -179,9 +179,9 @@ const look: fc.Arbitrary<ApprovalCommand> = fc
     problem: fc.constantFrom('nobody-to-ask' as const, 'nobody-active' as const, 'too-many-people' as const),
   })
   .map(({ step: at, found, gone, clock: due, problem }) => {
-    const barred = new Set<PersonId>([RITA, ...gone]);
-    const asked = found.filter(([id]) => !barred.has(id)).map(([id, each]) => [id, ...each] as const);
-    const excluded = [...barred].map((id, n) => ({
+    const ineligible = new Set<PersonId>([RITA, ...gone]);
+    const asked = found.filter(([id]) => !ineligible.has(id)).map(([id, each]) => [id, ...each] as const);
+    const excluded = [...ineligible].map((id, n) => ({
       id,
       because: n === 1 ? ('assignee' as const) : ('inactive' as const),
     }));

@@ -72,9 +72,9 @@ it.each([
 
 it('explains why an excluded person cannot be chosen as the new approver', async () => {
   const asking = step({ asks: { type: 'user', people: [BEN, CLEO] }, exclude: ['assignee'] });
-  const barred = [{ id: SAM, because: 'assignee' }] as const;
+  const ineligible = [{ id: SAM, because: 'assignee' }] as const;
   const { api } = given({
-    approvals: [approvalAfter([asking], staffing([BEN, CLEO], { barred }))],
+    approvals: [approvalAfter([asking], staffing([BEN, CLEO], { ineligible }))],
     refusal: 'person-excluded',
   });
 

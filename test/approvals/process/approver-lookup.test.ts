@@ -218,7 +218,7 @@ describe('the size limit', () => {
     expect(command?.staffing).toMatchObject({
       people: [],
       problem: 'too-many-people',
-      barred: [{ because: 'requester' }],
+      ineligible: [{ because: 'requester' }],
     });
     expect(calls).toHaveLength(5);
   });

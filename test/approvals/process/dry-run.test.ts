@@ -31,10 +31,10 @@ type World = {
   readonly gone?: readonly AccountId[];
   readonly down?: boolean;
   /** People who can't open the work item. */
-  readonly barred?: readonly AccountId[];
+  readonly ineligible?: readonly AccountId[];
 };
 
-function given({ group = [ADA, BEN, RITA], gone = [], down = false, barred = [] }: World = {}) {
+function given({ group = [ADA, BEN, RITA], gone = [], down = false, ineligible = [] }: World = {}) {
   const clock = fakeClock();
   const noPeople = async () => ({ users: [], groups: [] });
   const approverLookup = createApproverLookup({
@@ -56,7 +56,7 @@ function given({ group = [ADA, BEN, RITA], gone = [], down = false, barred = [] 
     delegations: { loadRules: async () => rulesBy([rule(ADA, [CLEO])]) },
   });
   const access: Pick<SubjectAccess, 'fetchAccess'> = {
-    fetchAccess: async (_subject, id) => (barred.includes(id) ? 'no' : 'yes'),
+    fetchAccess: async (_subject, id) => (ineligible.includes(id) ? 'no' : 'yes'),
   };
   const dryRun = createDryRun({
     markMissing: async (state) => state,
@@ -106,7 +106,7 @@ describe('a dry run', () => {
   });
 
   it('names the approvers who cannot open the subject', async () => {
-    const { steps: found } = await given({ barred: [BEN] })({ steps: [groupStep()] });
+    const { steps: found } = await given({ ineligible: [BEN] })({ steps: [groupStep()] });
 
     expect(found[0]?.cannotOpen).toEqual([BEN]);
   });

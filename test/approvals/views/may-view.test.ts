@@ -128,7 +128,7 @@ function askerOf(command: ApprovalCommand): CommandCaller | undefined {
     case 'observe':
     case 'note-renewal-attempt':
     case 'end-edit-renewal':
-    case 'make-dormant':
+    case 'suspend':
     case 'stop-loop':
     case 'note-closed':
     case 'note-requester':
@@ -190,7 +190,7 @@ function isOffered(may: AllowedActionsView, command: ApprovalCommand): boolean {
     case 'observe':
     case 'note-renewal-attempt':
     case 'end-edit-renewal':
-    case 'make-dormant':
+    case 'suspend':
     case 'stop-loop':
     case 'note-closed':
     case 'note-requester':

@@ -41,10 +41,10 @@ const inSlack = (approval: Approval): string =>
 describe('a step that hasn’t opened', () => {
   const first = userStep([ADA]);
 
-  it.each<[string, StepDefinition, { notAsked?: string; spared?: string }]>([
+  it.each<[string, StepDefinition, { notAsked?: string; reserveReason?: string }]>([
     ['won’t ask the requester', review([RITA, CLEO]), { notAsked: 'asked for this approval' }],
     ['asks the requester if it allows that', review([RITA, CLEO], { exclude: [] }), {}],
-    ['spares the author', review([BEN, CLEO]), { spared: 'reported the work item' }],
+    ['holds the author in reserve', review([BEN, CLEO]), { reserveReason: 'reported the work item' }],
     ['asks the author whom it needs', review([BEN, RITA]), {}],
     ['asks the author who has a veto', review([BEN, CLEO], { quorum: ALL }), {}],
     [
@@ -53,8 +53,8 @@ describe('a step that hasn’t opened', () => {
       { notAsked: 'is the reporter' },
     ],
   ])('%s', (_, later, expected) => {
-    const { notAsked, spared } = lastStepOf(play([first, later]))?.approvers[0] ?? {};
-    expect({ notAsked, spared }).toEqual(expected);
+    const { notAsked, reserveReason } = lastStepOf(play([first, later]))?.approvers[0] ?? {};
+    expect({ notAsked, reserveReason }).toEqual(expected);
   });
 
   it('won’t ask an editor', () => {
@@ -62,10 +62,10 @@ describe('a step that hasn’t opened', () => {
     expect(lastStepOf(edited)?.approvers[0]?.notAsked).toBe('edited the work item');
   });
 
-  it('spares an earlier approver, or won’t ask them', () => {
+  it('holds an earlier approver in reserve, or won’t ask them', () => {
     const seatOfAda = (later: StepDefinition) =>
       lastStepOf(play([first, userStep([CLEO]), later], decision(ADA)))?.approvers[0];
-    expect(seatOfAda(review([ADA, CLEO]))?.spared).toBe('decided another step');
+    expect(seatOfAda(review([ADA, CLEO]))?.reserveReason).toBe('decided another step');
     expect(seatOfAda(review([ADA, CLEO], { exclude: ['earlier-deciders'] }))?.notAsked).toBe('decided another step');
   });
 

@@ -3,7 +3,7 @@ import { demandOf } from '../../../src/assignments/core/choose/match';
 import { observe } from '../../../src/assignments/core/jira/observe';
 import { NO_ROSTER } from '../../../src/assignments/core/reconsider';
 import { begin, startSearch } from '../../../src/assignments/core/transition';
-import { adoptUnderRule } from '../../../src/assignments/core/waiting/stranded';
+import { adoptUnderRule } from '../../../src/assignments/core/waiting/outside-rules';
 import { tableDraft } from '../../../src/assignments/schema/table-schema';
 import { toAccountId } from '../../../src/base/shared/brand';
 import { assignment, HOUR_MS, item, NOW, team } from './given-assignment';

@@ -132,7 +132,7 @@ async function archiving(): Promise<Work> {
   });
   return {
     begin: () => story.admin('definitions/archive', { id: approvals()[0].definition.id, archived: true }),
-    isDone: () => approvals().filter(({ isDormant }) => isDormant).length === 110,
+    isDone: () => approvals().filter(({ isSuspended }) => isSuspended).length === 110,
   };
 }
 

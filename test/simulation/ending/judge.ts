@@ -50,7 +50,8 @@ function lacksPeople(step: Step): boolean {
 /** Whether a rule counts heads, or needs a seat that no one can answer for. Filling a seat doesn't lift a rejection. */
 function isShortOfPeople({ quorum, approvers, places = 0 }: Step): boolean {
   const seated = approvers.filter(
-    ({ left, barred, decision, onTop, added }) => !left && (decision || !barred) && !onTop && added !== 'escalation',
+    ({ left, ineligible, decision, onTop, added }) =>
+      !left && (decision || !ineligible) && !onTop && added !== 'escalation',
   );
   const rejecters = seated.filter(({ decision }) => decision?.kind === 'reject').map(({ id }) => id);
   const isSeated = (person: string): boolean => seated.some(({ id }) => id === person);

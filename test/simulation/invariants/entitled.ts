@@ -8,7 +8,7 @@ import { isEscalationDue } from './escalation';
 import { couldOpen, factsDuring, isSpaceAdmin } from './facts';
 import { type Applied, type Observed, observedOn, type ReadPeriod, standingFor } from './observed';
 import { approvalsOfOwnEdits } from './own-edits';
-import { approvalsInPlaceOfColleagues } from './spared';
+import { approvalsInPlaceOfColleagues } from './reserve';
 
 /** A cached member list may still authorize a former member for this long. */
 const CACHED_MS = 300_000;

@@ -50,7 +50,7 @@ function kindsFor(
   const [step, planned] = [approval.steps[index], plan.steps[index]];
   if (!isAsking(approval) || step?.status !== 'open' || planned === undefined) return [];
   const isNewest = round === Math.max(...step.approvers.map((each) => each.round));
-  const awaited = step.approvers.filter(({ left, decision, barred }) => !left && !decision && !barred);
+  const awaited = step.approvers.filter(({ left, decision, ineligible }) => !left && !decision && !ineligible);
   if (!isNewest || awaited.length === 0) return [];
   return awaited.every(({ id }) => OUTSIDERS.includes(handleOf(id))) ? undefined : kindsOf(planned);
 }

@@ -156,5 +156,5 @@ const isRejection = ({ decision }: StoredApprover) => decision?.kind === 'reject
 const isHeld = ({ deadlock }: StoredStep) =>
   ['nobody-to-ask', 'nobody-active', 'too-many-people', 'group-hidden', 'role-hidden'].includes(deadlock?.reason ?? '');
 
-export const canAnswer = ({ left, decision, barred }: StoredApprover) =>
-  left === undefined && decision === undefined && barred === undefined;
+export const canAnswer = ({ left, decision, ineligible }: StoredApprover) =>
+  left === undefined && decision === undefined && ineligible === undefined;

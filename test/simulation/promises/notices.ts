@@ -119,11 +119,11 @@ function reachPromises({ step, recipient = '', status, progress, asks }: StoredR
 /** Whether the approver may decide, or undefined if that depends on a delegation. */
 function mayAnswer(
   { status, approvers }: StoredStep,
-  { id, left, decision, barred }: StoredApprover,
+  { id, left, decision, ineligible }: StoredApprover,
 ): boolean | undefined {
   if (status !== 'open') return false;
   if (left || approvers.some((each) => each.decision?.by === id)) return undefined;
-  return decision === undefined && barred === undefined;
+  return decision === undefined && ineligible === undefined;
 }
 
 /**

@@ -197,9 +197,9 @@ function mayDecide({ status, outdated, steps }: History, attempt: Attempt, isEdi
   const isSilent = approver.decision === undefined && !hasDecided(step, person);
   const isOffered = offers(planned, kind) && (comment || !needsComment(planned, kind));
   // An editor may answer in their own seat even as the requester. An escalation gives them none.
-  const isBarred =
+  const isIneligible =
     isEditor && !approver.isEscalated
       ? step.excluded.includes(person)
       : requestersSince(each, 0).some((requester) => isExcluded(step, planned, { who: person, requester }));
-  return isOpen && isInTime && isSilent && isOffered && !isBarred;
+  return isOpen && isInTime && isSilent && isOffered && !isIneligible;
 }

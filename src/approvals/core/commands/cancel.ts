@@ -37,11 +37,11 @@ function noteDeletion(approval: ClosedApproval): Result<ApprovalTransition, Appr
   const { status, subjectDeleted } = approval;
   // No undo can reopen a cancelled approval.
   if (status === 'cancelled') return err('approval-closed');
-  // An approved approval asks people to deal with later edits and lost access. Making it dormant ends those turns.
-  const isDormant = status === 'approved' || approval.isDormant;
-  const isAlreadyRecorded = subjectDeleted && isDormant === approval.isDormant;
+  // An approved approval asks people to deal with later edits and lost access. Suspending it ends those turns.
+  const isSuspended = status === 'approved' || approval.isSuspended;
+  const isAlreadyRecorded = subjectDeleted && isSuspended === approval.isSuspended;
   if (isAlreadyRecorded) return err('approval-closed');
-  const next = { ...approval, subjectDeleted: true, isDormant } as const;
+  const next = { ...approval, subjectDeleted: true, isSuspended } as const;
   // Only an event gets the subject's name out of the messages to others.
   const forOthers = tellsOthers(approval) ? [{ type: 'subject.unreadable' } as const] : [];
   // The record doesn't know whether an action has failed. If one has, its notice needs a delivery to lose its button.

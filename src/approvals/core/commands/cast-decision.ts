@@ -11,7 +11,7 @@ import type { Seat } from '../steps/seat';
 import { isConsent, LOOKUP_DUE } from '../steps/steps';
 import { moderatorTurnsIn } from '../steps/vote';
 import { type ApprovalCommandTime, type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../transition';
-import { aboutToBeSpared } from '../whom-to-ask/spared-people';
+import { aboutToJoinReserve } from '../whom-to-ask/reserve';
 import { checkDecision, isBlank } from './checks';
 
 type DecideCommand = Extract<ApprovalCommand, { type: 'decide' }>;
@@ -77,7 +77,7 @@ export function castDecision(
   return ok({ next: applied.next, events: [event, ...applied.events] });
 }
 
-/** One run can apply a person's approvals of two parallel steps, without the lookup that would have spared them. */
+/** One run can apply a person's approvals of two parallel steps, without the lookup that would put them in reserve. */
 function findSeat(
   approval: PendingApproval,
   command: DecideCommand,
@@ -86,8 +86,8 @@ function findSeat(
   const found = checkDecision(approval, command, time);
   if (!found.ok || command.kind !== 'approve') return found;
   const { index, step } = found.value;
-  const isSpared = step.staffedAt === LOOKUP_DUE && aboutToBeSpared(approval, index).includes(command.by);
-  return isSpared ? err('decided-other-step') : found;
+  const isInReserve = step.staffedAt === LOOKUP_DUE && aboutToJoinReserve(approval, index).includes(command.by);
+  return isInReserve ? err('decided-other-step') : found;
 }
 
 /** External approvers have no account, so Baton is recorded as the actor of their decisions. */

@@ -9,7 +9,7 @@ import { countSeats, staysReachable } from '../steps/quorum';
 import { currentApprovers } from '../steps/steps';
 import { heldOrVacatedSeat, vacatedIn } from '../steps/vacancies';
 import { type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../transition';
-import { sparedIn } from '../whom-to-ask/spared-people';
+import { reserveOf } from '../whom-to-ask/reserve';
 import { findOpenStep } from './checks';
 
 /**
@@ -33,7 +33,7 @@ export function removeApprover(
   if (objectorsOf(approval).includes(who)) return err('has-objected');
   // A lack of approvers approves nothing, so one must remain whose consent counts toward the quorum.
   const isOtherApprover = (other: Approver) =>
-    other.id !== who && !other.onTop && other.barred === undefined && !answersAsEditor(other);
+    other.id !== who && !other.onTop && other.ineligible === undefined && !answersAsEditor(other);
   if (!currentApprovers(step).some(isOtherApprover)) return err('last-approver');
   if (reason !== undefined && reason.length > MAX_REASON_CHARS) return err('comment-too-long');
 
@@ -78,10 +78,10 @@ function withoutSeat(step: OpenStep, removedSeat: Approver): OpenStep {
  * request has only one step. Its requester can choose only accounts, so addresses that an admin added are left out.
  */
 export function withChosenStep(approval: PendingApproval, index: number, step: OpenStep): PendingApproval {
-  // A person whom a Jira admin removed (`removal`), or whom the step spares, is still part of the requester's choice.
-  const spared = sparedIn(approval, index, step);
+  // A person whom a Jira admin removed (`removal`), or who is in reserve, is still part of the requester's choice.
+  const reserve = reserveOf(approval, index, step);
   const kept = step.approvers
-    .filter(({ id, left, removal, onTop }) => !onTop && (!left || removal || spared.includes(id)))
+    .filter(({ id, left, removal, onTop }) => !onTop && (!left || removal || reserve.includes(id)))
     .map(({ id }) => id);
   const people = accountsAmong([...kept, ...vacatedIn(step)]);
   return withStep({ ...approval, chosen: [{ step: index, people }] }, index, step);

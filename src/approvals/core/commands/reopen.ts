@@ -53,7 +53,7 @@ export function reopenEvents(before: Approval, { steps }: PendingApproval): read
 function toPending(approval: Approval): PendingApproval {
   if (approval.status === 'pending') return approval;
   const { closedAt, finalAt, settled, cancelled, validUntil, validity, notRenewed, shelved, ...pending } = approval;
-  const { edited, isDormant, keepsStatus, ...rest } = pending;
+  const { edited, isSuspended, keepsStatus, ...rest } = pending;
   const authors = { people: edited?.by ?? [], isComplete: !edited?.isIncomplete };
   return withEditors<PendingApproval>({ ...rest, status: 'pending' }, authors);
 }

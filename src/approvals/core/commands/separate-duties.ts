@@ -2,13 +2,13 @@ import type { Instant, PersonId } from '../../../base/shared/brand';
 import { isSameJson } from '../../../base/shared/same-json';
 import type { Approval, Approver, OpenStep, PendingApproval } from '../model';
 import {
-  barredWithDeciders,
   delegateRefusal,
   excludedDeciders,
+  ineligibleWithDeciders,
   peopleInOtherSteps,
   withDeciders,
 } from '../steps/eligibility';
-import { dropOrBarApprover, staffedEvent, withFormerDelegates } from '../steps/merge-approvers';
+import { dropOrMarkIneligible, staffedEvent, withFormerDelegates } from '../steps/merge-approvers';
 import { isUndecided, LOOKUP_DUE } from '../steps/steps';
 import { type ApprovalTransition, andThen, reevaluateStep, SYSTEM, withStep } from '../transition';
 
@@ -37,7 +37,7 @@ function separateInStep(
   const mayStandIn = (id: PersonId) => delegateRefusal(approval, index, id) === undefined;
   const approvers = step.approvers.map((approver) => {
     if (!isUndecided(approver)) return approver;
-    if (deciders.has(approver.id)) return dropOrBarApprover(approver, 'earlier-deciders', at);
+    if (deciders.has(approver.id)) return dropOrMarkIneligible(approver, 'earlier-deciders', at);
     return endForbiddenDelegations(approver, mayStandIn, at);
   });
   const listed = [...step.approvers, ...step.excluded].map(({ id }) => id);
@@ -51,14 +51,15 @@ function separateInStep(
     excluded: hasLostPeople
       ? withDeciders(step.excluded, new Set(listed.filter((id) => deciders.has(id))))
       : step.excluded,
-    // Also bars deciders whom the step names without a seat: its moderator and its escalation targets.
-    barred: barredWithDeciders(step, deciders),
+    // Also lists deciders whom the step names without a seat: its moderator and its escalation targets.
+    ineligible: ineligibleWithDeciders(step, deciders),
     // Have the approvers looked up again, which brings back people who may decide again. If the step was escalated to a
     // person who has just been dropped, the lookup also escalates it to the next one.
     staffedAt: hasLostPeople || hasFreed ? LOOKUP_DUE : step.staffedAt,
   };
   const changesMessages = hasLostPeople || haveDelegateRightsChanged(before, approval, index);
-  if (!changesMessages && !hasFreed && isSameJson(after.barred, step.barred)) return { next: approval, events: [] };
+  if (!changesMessages && !hasFreed && isSameJson(after.ineligible, step.ineligible))
+    return { next: approval, events: [] };
   // On this event, the relay updates the step's messages.
   const events = changesMessages ? [staffedEvent(index, step, after)] : [];
   const next = withStep(approval, index, after);

@@ -24,7 +24,7 @@ import {
   withStep,
 } from '../transition';
 import { neededStaffing } from '../whom-to-ask/instead';
-import { sparedIn, withoutSparedPeople } from '../whom-to-ask/spared-people';
+import { reserveOf, withoutReserve } from '../whom-to-ask/reserve';
 
 /**
  * To "staff" a step is to fill in its approvers and delegates from a lookup in Jira or Confluence. Baton does that when
@@ -139,10 +139,10 @@ function withStaffing(
 ): OpenStep {
   const withoutAccess = found.withoutAccess ?? before.withoutAccess;
   const step = { ...before, withoutAccess: withoutAccess?.length ? withoutAccess : undefined };
-  const staffing = withoutSparedPeople(approval, { index, step }, found, at);
-  // A spared person who was asked only while colleagues couldn't answer leaves no empty seat for the step to wait on.
-  const spared = sparedIn(approval, index, { ...step, excluded: staffing.excluded });
-  const seatsGivenUp = currentApprovers(step).filter(({ id }) => spared.includes(id)).length;
+  const staffing = withoutReserve(approval, { index, step }, found, at);
+  // A person who returns to the reserve, now that colleagues can answer, leaves no empty seat for the step to wait on.
+  const reserve = reserveOf(approval, index, { ...step, excluded: staffing.excluded });
+  const seatsGivenUp = currentApprovers(step).filter(({ id }) => reserve.includes(id)).length;
   const keptSeats = countSeats(step) - seatsGivenUp;
   const { subject, passiveEditors = [] } = approval;
   const approvers = withSpace(step, mergeApprovers(step, staffing, at), subject.containerId);
@@ -152,7 +152,7 @@ function withStaffing(
     nextRequest: nextRequestAfterLookup(step, approvers),
     places: seatsGivenUp > 0 ? keptSeats : step.places,
     excluded: staffing.excluded,
-    barred: staffing.barred,
+    ineligible: staffing.ineligible,
     named: staffing.named,
     staffedAt: at,
     delegatingFrom: staffing.delegatingFrom,
@@ -241,4 +241,7 @@ const hasSamePeopleAndClock = (before: OpenStep, after: OpenStep) =>
 
 /** Compared separately, because a change to these doesn't affect the approvers and emits no event. */
 const hasSameBookkeeping = (before: OpenStep, after: OpenStep) =>
-  isSameJson([before.barred, before.named, before.withoutAccess], [after.barred, after.named, after.withoutAccess]);
+  isSameJson(
+    [before.ineligible, before.named, before.withoutAccess],
+    [after.ineligible, after.named, after.withoutAccess],
+  );

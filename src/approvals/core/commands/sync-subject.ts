@@ -71,7 +71,7 @@ function noteReadable(approval: Approval, at: Instant): Result<ApprovalTransitio
   if (unreadable !== undefined) return ok(resumeRenewal(reevaluateSteps(back, { at, by: SYSTEM })));
   if (isSubjectGone(approval)) return ok(resumeRenewal(back));
   if (!subjectDeleted) return err('unchanged');
-  // Only in format 2 and earlier: the approval isn't dormant, so its subject may have been back for long.
+  // Only in format 2 and earlier: the approval isn't suspended, so its subject may have been back for long.
   return ok(tellsOthers(approval) ? back : { next: present, events: [] });
 }
 
@@ -82,9 +82,9 @@ export const assumesSubjectIsReadable = (approval: Approval): boolean =>
 /** Whether it matters that Baton can't read the subject: the approval is open, or says that the content is approved. */
 function needsAccess(approval: Approval): boolean {
   if (approval.status !== 'approved') return approval.status === 'pending';
-  const { outdatedAt, validity, listing, subjectDeleted, isDormant, resumedAt, terms } = approval;
-  // Only in format 2 and earlier, an approval can still say `subjectDeleted` after it has stopped being dormant.
-  const hasResumed = !isDormant && resumedAt !== undefined;
+  const { outdatedAt, validity, listing, subjectDeleted, isSuspended, resumedAt, terms } = approval;
+  // Only in format 2 and earlier, an approval can still say `subjectDeleted` after it has stopped being suspended.
+  const hasResumed = !isSuspended && resumedAt !== undefined;
   const isGone = subjectDeleted && !hasResumed;
   const isInForce = outdatedAt === undefined && validity !== 'lapsed' && !listing?.setAside && !isDeleted(approval);
   // Under `ignore`, the approval holds whatever the content is, so there is nothing to compare, except with a rule.

@@ -214,10 +214,10 @@ function nextValidityStepAt({ terms, validUntil, validity }: ClosedApproval): In
 export function nextAccessRetryAt({
   status,
   unreadable,
-  isDormant,
+  isSuspended,
   routineAfter = 0,
 }: ClosedApproval): Instant | undefined {
-  if (status !== 'approved' || unreadable === undefined || isDormant) return undefined;
+  if (status !== 'approved' || unreadable === undefined || isSuspended) return undefined;
   const hasGivenUp = unreadable.checkedAt - unreadable.since > 30 * DAY_MS;
   return hasGivenUp ? undefined : Math.max(readAgainAt(unreadable), routineAfter);
 }
@@ -257,20 +257,20 @@ function urgentCheckTimes(approval: Approval): readonly (Instant | undefined)[] 
   const { requesterCheck, away, steps } = approval;
   // Set while the approval waits for its requester to submit again or restart.
   const waitingSince = latestStartOf(requesterTurnsOf(approval));
-  const spared = nextSparedReminderTimes(approval).filter((at) => at > (requesterCheck?.at ?? 0));
-  if (waitingSince === undefined) return [nextAccessCheckAt(approval), ...spared];
+  const skipped = nextSkippedReminderTimes(approval).filter((at) => at > (requesterCheck?.at ?? 0));
+  if (waitingSince === undefined) return [nextAccessCheckAt(approval), ...skipped];
   const reminders = steps.flatMap((step) => (step.status === 'returned' ? requesterRemindersOf(step) : []));
   const returnsAt = away?.find(({ id }) => id === actingRequester(approval))?.until ?? 0;
-  return [waitingSince, ...reminders, ...spared, returnsAt].filter((at) => at > (requesterCheck?.at ?? 0));
+  return [waitingSince, ...reminders, ...skipped, returnsAt].filter((at) => at > (requesterCheck?.at ?? 0));
 }
 
 /** The next reminders that go to the requester, because approvers wait for an answer or a restart. */
-function nextSparedReminderTimes(approval: Approval): readonly Instant[] {
+function nextSkippedReminderTimes(approval: Approval): readonly Instant[] {
   if (approval.subjectClosedAt !== undefined) return [];
   const questions = openQuestionsOf(approval);
   return approval.steps.flatMap((step, index) => {
-    const isSpared = approval.outdatedAt !== undefined || questions.some((question) => question.step === index);
-    if (!isSpared || step.status !== 'open') return [];
+    const isSkipped = approval.outdatedAt !== undefined || questions.some((question) => question.step === index);
+    if (!isSkipped || step.status !== 'open') return [];
     return nextReminderAt(step) ?? nextOverdueReminderAt(approval, step) ?? [];
   });
 }

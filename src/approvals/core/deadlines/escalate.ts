@@ -106,7 +106,7 @@ export function isEscalationBlocked({ clock, approvers }: EscalationState): bool
   if (latestLevel === undefined) return false;
   const cannotDecide = (who: PersonId | undefined): boolean => {
     const approver = approvers.find(({ id }) => id === who);
-    if (approver === undefined || approver.barred !== undefined || approver.isEditor) return true;
+    if (approver === undefined || approver.ineligible !== undefined || approver.isEditor) return true;
     const { left } = approver;
     if (left === undefined) return false;
     // A seat that they gave away before this level passed didn't carry its right to decide alone.

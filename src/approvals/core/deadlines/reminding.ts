@@ -28,7 +28,7 @@ export function peopleRemindedBy(approval: Approval, stepIndex: number, sender: 
 export const isAwayNow = ({ away = [] }: Approval, person: PersonId): boolean => away.some(({ id }) => id === person);
 
 /** Whether a scheduled reminder would be of no use to this approver. */
-export const isSparedReminder = (approval: Approval, stepIndex: number, person: PersonId): boolean =>
+export const skipsReminder = (approval: Approval, stepIndex: number, person: PersonId): boolean =>
   isAwayNow(approval, person) || isWaitingForAnswer(approval, stepIndex, person);
 
 /** The approvers and delegates who can decide in the step. */

@@ -4,7 +4,7 @@ import { canRenewEdits } from '../../../base/shared/steps/edit-renewal';
 import type { Definition } from '../definition';
 import type { Approval, ClosedApproval, EditRenewalFault, PageEdits, StartObstacle } from '../model';
 import { RENEWAL_OBSTACLES } from '../turns/renewal-obstacles';
-import { awaitsRequest, isShelvedOrDormant, MAX_EDITORS } from './edit-state';
+import { awaitsRequest, isShelvedOrSuspended, MAX_EDITORS } from './edit-state';
 import { hasTooFewWithout } from './editor-seats';
 
 /** When an edited page goes back to its approvers by itself, and in whose name. */
@@ -81,7 +81,7 @@ export const editRenewalAt = ({ edited, routineAfter = 0 }: Approval): Instant |
 export const awaitsEditRenewal = (approval: Approval): boolean =>
   approval.status === 'approved' &&
   approval.edited?.renewAt !== undefined &&
-  !isShelvedOrDormant(approval) &&
+  !isShelvedOrSuspended(approval) &&
   awaitsRequest(approval);
 
 /**

@@ -38,8 +38,8 @@ export const awaitsRevision = (approval: Approval): boolean =>
   approval.afterEdit !== undefined && hasFailed(approval) && !approval.listing?.isFollowedUp;
 
 /** Whether the approval, its subject, or its definition was archived or deleted, so that edits are no one's turn. */
-export const isShelvedOrDormant = ({ shelved, isDormant }: ClosedApproval): boolean =>
-  shelved?.as === 'deleted' || shelved?.endsTurns === true || isDormant === true;
+export const isShelvedOrSuspended = ({ shelved, isSuspended }: ClosedApproval): boolean =>
+  shelved?.as === 'deleted' || shelved?.endsTurns === true || isSuspended === true;
 
 /** The people who edited the page since its approved content. The last editor comes last. */
 export const editorsOf = ({ status, edited, editors }: Approval): readonly PageEditor[] =>

@@ -34,7 +34,7 @@ const editorsOfRequest = ({ editors, earlierEditors }: Approval): readonly Perso
 export const withShownReasons = (approval: Approval, step: Step): Step => ({
   ...step,
   excluded: step.excluded.map((person) => ({ ...person, because: shownReason(approval, person.id, person.because) })),
-  approvers: step.approvers.map((seat) => ({ ...seat, barred: shownReason(approval, seat.id, seat.barred) })),
+  approvers: step.approvers.map((seat) => ({ ...seat, ineligible: shownReason(approval, seat.id, seat.ineligible) })),
 });
 
 /**

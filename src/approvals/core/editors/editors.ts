@@ -211,11 +211,11 @@ function withPageEdits(before: Approval, approval: ClosedApproval, reading: Subj
 const hasApprovedText = (approval: Approval): boolean =>
   currentContent(approval).digest === closingContent(approval).digest;
 
-/** An approval is dormant while its subject or its definition is archived. Edits are then no one's turn. */
+/** An approval is suspended while its subject or its definition is archived. Edits are then no one's turn. */
 function withDormancy(approval: ClosedApproval, { state, definition }: SubjectReading, at: Instant): ClosedApproval {
-  const isDormant = state.archive !== undefined || definition === 'archived' || undefined;
-  if (isDormant === approval.isDormant) return approval;
-  return { ...approval, isDormant, resumedAt: isDormant ? approval.resumedAt : at };
+  const isSuspended = state.archive !== undefined || definition === 'archived' || undefined;
+  if (isSuspended === approval.isSuspended) return approval;
+  return { ...approval, isSuspended, resumedAt: isSuspended ? approval.resumedAt : at };
 }
 
 /**

@@ -24,9 +24,9 @@ export function blockingEditorsIn(approval: Approval, step: Step): readonly Acco
   if (!isStuckForLackOfPeople(step) || isVetoed(step)) return [];
   const excluded = [
     ...step.excluded.filter(({ because }) => isFromEditing(because)),
-    ...step.approvers.filter(({ barred }) => isFromEditing(barred)),
+    ...step.approvers.filter(({ ineligible }) => isFromEditing(ineligible)),
   ].filter(({ id }) => isExcludedForEdit(approval, step, id));
-  const asked = currentApprovers(step).filter(({ barred }) => !barred);
+  const asked = currentApprovers(step).filter(({ ineligible }) => !ineligible);
   const editors = accountsAmong([...new Set([...excluded, ...asked.filter(answersAsEditor)].map(({ id }) => id))]);
   const everyone = [...new Set([...asked.map(({ id }) => id), ...editors])];
   return areEnough(step.quorum, everyone, vacatedIn(step).length) ? editors : [];

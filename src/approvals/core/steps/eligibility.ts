@@ -9,8 +9,8 @@ import { closingModeratorOf } from './vote';
 
 /**
  * Rules for who may decide in a step, given their role in the approval's other steps. A step keeps two lists:
- * `excluded` has the people whom it would otherwise ask, and `barred` those who may not decide, whether it would ask
- * them or not.
+ * `excluded` has the people whom it would otherwise ask, and `ineligible` those who may not decide, whether it would
+ * ask them or not.
  */
 
 type Steps = Pick<Approval, 'steps'>;
@@ -94,15 +94,15 @@ export const withDeciders = (
   ...[...deciders].map((id): ExcludedPerson => ({ id, because: 'earlier-deciders' })),
 ];
 
-/** The step's updated `barred` list. It has only the deciders whom the step names, so that the record stays small. */
-export function barredWithDeciders(
-  { barred = [], approvers, deadline, vote }: Step,
+/** The step's updated `ineligible` list. It has only the deciders whom the step names, to keep the record small. */
+export function ineligibleWithDeciders(
+  { ineligible = [], approvers, deadline, vote }: Step,
   deciders: ReadonlySet<PersonId>,
-): Step['barred'] {
+): Step['ineligible'] {
   const escalations = deadline?.escalate.map(({ to }) => to) ?? [];
   const named = new Set([...approvers.map(({ id }) => id), ...escalations, vote?.moderator]);
   const all = withDeciders(
-    barred,
+    ineligible,
     [...deciders].filter((id) => named.has(id)),
   );
   return all.length === 0 ? undefined : all;
@@ -112,7 +112,7 @@ export function barredWithDeciders(
  * Under a site-wide definition, a space admin can't give a seat to themselves or to the requester. So neither of them
  * may be a delegate for a seat that this admin gave (`called.by`).
  */
-function isBarredAsDelegate(approval: Approval, seat: Approver | undefined, delegate: PersonId): boolean {
+function isIneligibleAsDelegate(approval: Approval, seat: Approver | undefined, delegate: PersonId): boolean {
   const isSiteWide = approval.definition.space === undefined;
   if (!isSiteWide || seat?.space === undefined || seat.called === undefined) return false;
   return [seat.called.by, ...requestersOf(approval)].some((id) => id === delegate);
@@ -128,7 +128,7 @@ export function eligibleStaffing(approval: Approval, index: number, found: Staff
     .map(({ id, delegates }) => {
       const seat = step?.approvers.find((approver) => approver.id === id);
       const mayStandIn = (delegate: PersonId) =>
-        delegateRefusal(approval, index, delegate) === undefined && !isBarredAsDelegate(approval, seat, delegate);
+        delegateRefusal(approval, index, delegate) === undefined && !isIneligibleAsDelegate(approval, seat, delegate);
       return {
         id,
         delegates: delegates.filter((delegate) => mayStandIn(delegate.id)),
@@ -139,7 +139,7 @@ export function eligibleStaffing(approval: Approval, index: number, found: Staff
     ...found,
     people,
     excluded: withDeciders(found.excluded, dropped),
-    barred: step && barredWithDeciders({ ...step, barred: found.barred }, deciders),
+    ineligible: step && ineligibleWithDeciders({ ...step, ineligible: found.ineligible }, deciders),
     // Despite its name, `nobody-active` also means that everyone who was found is excluded.
     problem: people.length === 0 && dropped.length > 0 ? 'nobody-active' : found.problem,
   };

@@ -102,11 +102,11 @@ function evaluateVote(step: OpenStep, vote: Vote): Evaluation {
 function evaluateModerated(step: OpenStep, vote: Vote, result: VoteResult): Evaluation {
   const haveAllAnswered = !currentApprovers(step).some(isUndecided);
   if (haveAllAnswered && result.type === 'none') return OUT_OF_REACH;
-  // The moderator has to wait for everyone whom an approver added, and one of those is barred from voting.
+  // The moderator has to wait for everyone whom an approver added, and one of those is ineligible.
   if (extraApproversResult(step) === 'out-of-reach') return OUT_OF_REACH;
   if (haveAllAnswered && hasUnbreakableTie(step)) return TIED;
 
-  const moderatorExclusion = [...step.excluded, ...(step.barred ?? [])].find(({ id }) => id === vote.moderator);
+  const moderatorExclusion = [...step.excluded, ...(step.ineligible ?? [])].find(({ id }) => id === vote.moderator);
   if (moderatorExclusion?.because === 'inactive') return NO_MODERATOR;
   return moderatorExclusion === undefined || !haveAllAnswered ? OPEN : evaluateExcludedModerator(step, vote, result);
 }

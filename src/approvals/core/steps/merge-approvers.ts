@@ -73,14 +73,14 @@ export function withDecisionLock(step: Step, approver: Approver, staffing: Staff
 
 /**
  * Updates an approver whom the lookup returned. One who had left rejoins in a new round, and now counts as named by the
- * step even if an escalation first added them. A lookup returns only people who may decide, so `barred` ends.
+ * step even if an escalation first added them. A lookup returns only people who may decide, so `ineligible` ends.
  */
 function mergeFound(
   approver: Approver,
   delegates: readonly Delegate[],
   deciders: ReadonlySet<PersonId | undefined>,
 ): Approver {
-  const { left, barred: _, ...rest } = approver;
+  const { left, ineligible: _, ...rest } = approver;
   if (left === undefined) return { ...rest, delegates };
   const staysOut = left.reason === 'reassigned' || left.reason === 'removed' || deciders.has(approver.id);
   if (staysOut) return approver;
@@ -100,19 +100,19 @@ function mergeMissing(
   // when the step was escalated to them isn't marked as `added`.
   const wasAddedOrEscalatedTo = added !== undefined || isEscalatedTo(clockOf(step), approver);
   if (because === undefined && wasAddedOrEscalatedTo) return approver;
-  return dropOrBarApprover(approver, because, at);
+  return dropOrMarkIneligible(approver, because, at);
 }
 
 /**
- * Takes an approver out of the step. One who was added by hand is only `barred` from deciding and keeps their seat, so
+ * Takes an approver out of the step. One who was added by hand only becomes `ineligible` and keeps their seat, so
  * that a required decision does not silently disappear.
  */
-export function dropOrBarApprover(
+export function dropOrMarkIneligible(
   approver: Approver,
   because: ExcludedPerson['because'] | undefined,
   at: Instant,
 ): Approver {
-  if (because !== undefined && approver.added === 'by-hand') return { ...approver, barred: because };
+  if (because !== undefined && approver.added === 'by-hand') return { ...approver, ineligible: because };
   return { ...approver, left: { reason: because === 'inactive' ? because : 'no-longer-named', at } };
 }
 
@@ -130,7 +130,7 @@ export function dropIfExcluded(approval: Approval, step: Step, approver: Approve
   if (approver.left !== undefined) return approver;
   if (isAskedAsEditor(approval, step, approver.id)) return { ...approver, isEditor: true };
   const because = exclusionReason(approval, step, approver.id);
-  return because === undefined ? approver : dropOrBarApprover(approver, because, at);
+  return because === undefined ? approver : dropOrMarkIneligible(approver, because, at);
 }
 
 /** Former delegates stay listed, so that their messages can say that they may no longer decide. */

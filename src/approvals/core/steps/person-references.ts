@@ -179,7 +179,7 @@ function cannotPassWithout(step: QuorumInput & Pick<Step, 'vote'>, person: Perso
   // Evaluate the quorum as if the person were deactivated. With `fail`, a step that can't pass would count as open for
   // as long as it could still be rejected.
   const withoutPerson = approvers.map(
-    (seat): Approver => (seat.id === person ? { ...seat, barred: 'inactive' } : seat),
+    (seat): Approver => (seat.id === person ? { ...seat, ineligible: 'inactive' } : seat),
   );
   const quorumResult = quorumResultOf({ ...step, approvers: withoutPerson, quorum: { ...quorum, fail: undefined } });
   return quorumResult === 'out-of-reach' || quorumResult === 'rejected';

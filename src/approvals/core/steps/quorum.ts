@@ -12,7 +12,7 @@ import type { Approver, DecisionKind, StepTerms } from '../model';
  */
 
 /** The fields of a step that are needed to evaluate its quorum. */
-export type QuorumInput = Pick<StepTerms, 'quorum' | 'vote' | 'approvers' | 'places' | 'excluded' | 'barred'>;
+export type QuorumInput = Pick<StepTerms, 'quorum' | 'vote' | 'approvers' | 'places' | 'excluded' | 'ineligible'>;
 
 /** Counts current approvers, except those added by escalation, who decide alone. */
 export type QuorumTally = {
@@ -242,8 +242,10 @@ type OpeningStep = Pick<StepTerms, 'asks' | 'vote' | 'approvers' | 'excluded'>;
  * For a step without `places`, such as one that hasn't opened yet. An approver who left still counts, unless someone
  * took over their seat, an escalation had added them, or one of the step's exclusions covers them.
  */
-function formerSeatCount({ approvers, excluded, barred = [] }: QuorumInput): number {
-  const notAsked = new Set([...excluded, ...barred].flatMap(({ id, because }) => (because === 'inactive' ? [] : [id])));
+function formerSeatCount({ approvers, excluded, ineligible = [] }: QuorumInput): number {
+  const notAsked = new Set(
+    [...excluded, ...ineligible].flatMap(({ id, because }) => (because === 'inactive' ? [] : [id])),
+  );
   const gone = approvers.filter(
     ({ id, left, added }) =>
       left !== undefined && left.reason !== 'reassigned' && added !== 'escalation' && !notAsked.has(id),
@@ -251,9 +253,9 @@ function formerSeatCount({ approvers, excluded, barred = [] }: QuorumInput): num
   return seatsIn(approvers).length + gone.length;
 }
 
-function answerOf({ decision, barred }: Approver): Answer {
+function answerOf({ decision, ineligible }: Approver): Answer {
   if (decision !== undefined) return ANSWERS[decision.kind];
-  return barred === undefined ? 'none' : 'missing';
+  return ineligible === undefined ? 'none' : 'missing';
 }
 
 /** Requesting changes leaves the approver undecided. */

@@ -4,7 +4,7 @@ import type { ApprovalRefusal } from '../command';
 import { expiryOf, isTooLateToDecide } from '../deadlines/overdue';
 import { isAskedAsEditor } from '../editors/asked-editors';
 import type { Approval, Approver, OpenStep, Step } from '../model';
-import { isAuthorship, sparedIn } from '../whom-to-ask/spared-people';
+import { isAuthorship, reserveOf } from '../whom-to-ask/reserve';
 import { delegateRefusal, excludedDeciders } from './eligibility';
 import { currentApprovers, deciderOf, exclusionReason, isDelegate, isUndecided } from './steps';
 
@@ -76,7 +76,7 @@ function seatIn(
 ): Result<Approver, ApprovalRefusal> {
   const seats = currentApprovers(step);
   const ownSeat = seats.find(({ id }) => id === by);
-  const delegatedSeats = seats.filter((seat) => seat.barred === undefined && isDelegate(seat, by, at));
+  const delegatedSeats = seats.filter((seat) => seat.ineligible === undefined && isDelegate(seat, by, at));
   if (ownSeat === undefined && delegatedSeats.length === 0) return err(whyNotAsked(approval, { step, index }, by));
   if (seats.some((seat) => deciderOf(seat) === by)) return err('already-decided');
 
@@ -96,10 +96,10 @@ function seatIn(
 function ownSeatRefusal(
   approval: Approval,
   step: Step,
-  { id, isEditor, barred }: Approver,
+  { id, isEditor, ineligible }: Approver,
 ): ApprovalRefusal | undefined {
   const refusal = exclusionRefusal(approval, step, id);
-  if (refusal !== 'person-excluded' || barred !== undefined) return refusal;
+  if (refusal !== 'person-excluded' || ineligible !== undefined) return refusal;
   return isEditor || isAskedAsEditor(approval, step, id) ? undefined : refusal;
 }
 
@@ -118,9 +118,9 @@ export function exclusionRefusal(approval: Approval, step: Step, person: PersonI
   const index = approval.steps.indexOf(step);
   if (excludedDeciders(approval, index).has(person)) return 'decided-other-step';
   const reason = exclusionReason(approval, step, person);
-  const isOnlySpared =
-    isAuthorship(reason) || (reason === 'earlier-deciders' && sparedIn(approval, index, step).includes(person));
-  return reason === undefined || isOnlySpared ? undefined : 'person-excluded';
+  const isOnlyInReserve =
+    isAuthorship(reason) || (reason === 'earlier-deciders' && reserveOf(approval, index, step).includes(person));
+  return reason === undefined || isOnlyInReserve ? undefined : 'person-excluded';
 }
 
 /**

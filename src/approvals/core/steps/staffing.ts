@@ -23,8 +23,8 @@ import { requestersOf, unapprovedEditorsOf } from './stand-in';
 
 /**
  * Turns the people that a lookup found into a step's "staffing": its approvers with their delegates and absences.
- * `barred` lists everyone whom the step's exclusions cover, such as the requester. `excluded` lists the people who were
- * found but aren't asked, because they are barred or inactive.
+ * `ineligible` lists everyone whom the step's exclusions cover, such as the requester. `excluded` lists the people who
+ * were found but aren't asked, because they are ineligible or inactive.
  */
 
 type FoundPerson = Pick<ExcludedPerson, 'id' | 'isCustomer'> & { readonly active: boolean };
@@ -34,7 +34,7 @@ export type StaffingContext = Pick<Approval, 'editors' | 'earlierEditors'> & {
   readonly exclude: readonly StepExclusion[];
   readonly requester: AccountId;
   readonly formerRequesters?: readonly AccountId[];
-  /** The requesters who are asked all the same, because they edited the page. They stay barred from all else. */
+  /** The requesters who are asked all the same, because they edited the page. They stay ineligible for all else. */
   readonly askedEditors?: readonly PersonId[];
   readonly involved: InvolvedPeople;
   readonly delegations: ReadonlyMap<PersonId, readonly DelegationRule[]>;
@@ -57,18 +57,18 @@ export const MAX_LISTED_INACTIVE = 25;
  * be arbitrary.
  */
 export function staffingOf({ people }: FoundPeople, context: StaffingContext): Staffing {
-  const barred = withBarredAddresses(barredBy(context), people, context);
+  const ineligible = withIneligibleAddresses(ineligibleIn(context), people, context);
   const candidates = [...new Map(people.map((person) => [person.id, person])).values()];
-  const withoutSay = withoutAskedEditors(barred, context);
+  const withoutSay = withoutAskedEditors(ineligible, context);
   const asked = candidates.filter(({ id, active }) => active && !withoutSay.has(id)).map(({ id }) => id);
   const notAsked = {
-    barred: barred.size === 0 ? undefined : [...barred].map(([id, because]) => ({ id, because })),
+    ineligible: ineligible.size === 0 ? undefined : [...ineligible].map(([id, because]) => ({ id, because })),
     excluded: listExcluded(candidates, withoutSay, context),
   };
 
   const problem = problemOf({ found: candidates.length, asked: asked.length, room: context.room });
   if (problem !== undefined) return { people: [], ...notAsked, problem };
-  const staffed = asked.map((id) => ({ id, delegates: delegatesOf(id, asked, barred, context) }));
+  const staffed = asked.map((id) => ({ id, delegates: delegatesOf(id, asked, ineligible, context) }));
   const delegates = staffed.flatMap((approver) => approver.delegates.map(({ id }) => id));
   const everyone = [...new Set([...asked, ...delegates].concat(context.moderator ?? []))];
   const away = awayAmong(everyone, context);
@@ -99,7 +99,7 @@ type ExclusionsByPerson = ReadonlyMap<PersonId, StepExclusion>;
  * The accounts that the step's exclusions cover, each with its reason. Earlier deciders can still change, so they are
  * excluded later, when the result is applied.
  */
-export function barredBy(
+export function ineligibleIn(
   context: Pick<
     StaffingContext,
     'exclude' | 'requester' | 'formerRequesters' | 'involved' | 'editors' | 'earlierEditors'
@@ -107,50 +107,54 @@ export function barredBy(
 ): ReadonlyMap<AccountId, StepExclusion> {
   const { exclude, involved } = context;
   const editors = exclude.includes('last-editor') ? unapprovedEditorsOf(context) : [];
-  const barred = new Map<AccountId, StepExclusion>(editors.map((id) => [id, 'last-editor']));
+  const ineligible = new Map<AccountId, StepExclusion>(editors.map((id) => [id, 'last-editor']));
   // An editor counts as a requester only until their edit is accepted, so a reason that outlasts that is the one to keep.
   const isOnlyForEdit = (id: AccountId): boolean =>
-    barred.get(id) === 'requester' && id !== context.requester && unapprovedEditorsOf(context).includes(id);
+    ineligible.get(id) === 'requester' && id !== context.requester && unapprovedEditorsOf(context).includes(id);
   for (const because of exclude.filter((exclusion) => exclusion !== 'earlier-deciders')) {
     const people = because === 'requester' ? requestersOf(context) : [involved[because]];
-    for (const id of people) if (id !== undefined && (!barred.has(id) || isOnlyForEdit(id))) barred.set(id, because);
+    for (const id of people)
+      if (id !== undefined && (!ineligible.has(id) || isOnlyForEdit(id))) ineligible.set(id, because);
   }
-  return barred;
+  return ineligible;
 }
 
 /** An editor whom the step also excludes for another reason, such as being the reporter, stays on the list. */
-function withoutAskedEditors(barred: ExclusionsByPerson, context: StaffingContext): ExclusionsByPerson {
+function withoutAskedEditors(ineligible: ExclusionsByPerson, context: StaffingContext): ExclusionsByPerson {
   const { askedEditors = [], exclude } = context;
-  if (askedEditors.length === 0) return barred;
-  const barredOtherwise = barredBy({ ...context, exclude: exclude.filter((because) => because !== 'requester') });
-  return new Map([...barredOtherwise, ...[...barred].filter(([id]) => !askedEditors.includes(id))]);
+  if (askedEditors.length === 0) return ineligible;
+  const ineligibleOtherwise = ineligibleIn({
+    ...context,
+    exclude: exclude.filter((because) => because !== 'requester'),
+  });
+  return new Map([...ineligibleOtherwise, ...[...ineligible].filter(([id]) => !askedEditors.includes(id))]);
 }
 
-/** Also bars each approver or delegate that is a barred person's email address, even as an alias like `ada+x@`. */
-function withBarredAddresses(
-  barred: ExclusionsByPerson,
+/** Adds each approver or delegate that is an ineligible person's email address, even as an alias like `ada+x@`. */
+function withIneligibleAddresses(
+  ineligible: ExclusionsByPerson,
   people: FoundPeople['people'],
   context: StaffingContext,
 ): ExclusionsByPerson {
   const delegates = [...context.delegations.values()].flat().flatMap(({ to }) => to);
   const externals = [...people.map(({ id }) => id), ...delegates].filter(isExternal);
-  const barredAddresses = [...barred].flatMap(([id, because]) => {
+  const ineligibleAddresses = [...ineligible].flatMap(([id, because]) => {
     const address = context.addresses?.get(id);
     if (address === undefined) return [];
     const aliases = externals.filter((external) => withoutPlusTag(external) === withoutPlusTag(toExternalId(address)));
     return aliases.map((alias) => [alias, because] as const);
   });
-  return new Map([...barred, ...barredAddresses]);
+  return new Map([...ineligible, ...ineligibleAddresses]);
 }
 
 function listExcluded(
   candidates: readonly FoundPerson[],
-  barred: ExclusionsByPerson,
+  ineligible: ExclusionsByPerson,
   { inactiveModerator }: StaffingContext,
 ): readonly ExcludedPerson[] {
-  const excluded = limitInactive(candidates.flatMap((person) => exclusionOf(person, barred)));
+  const excluded = limitInactive(candidates.flatMap((person) => exclusionOf(person, ineligible)));
   if (inactiveModerator === undefined) return excluded;
-  const isVoter = candidates.some(({ id }) => id === inactiveModerator && !barred.has(id)) || undefined;
+  const isVoter = candidates.some(({ id }) => id === inactiveModerator && !ineligible.has(id)) || undefined;
   // The moderator is listed regardless of the limit, because this entry is what marks their vote as stuck.
   return [
     ...excluded.filter(({ id }) => id !== inactiveModerator),
@@ -158,8 +162,11 @@ function listExcluded(
   ];
 }
 
-function exclusionOf({ id, active, isCustomer }: FoundPerson, barred: ExclusionsByPerson): readonly ExcludedPerson[] {
-  const because = barred.get(id) ?? (active ? undefined : 'inactive');
+function exclusionOf(
+  { id, active, isCustomer }: FoundPerson,
+  ineligible: ExclusionsByPerson,
+): readonly ExcludedPerson[] {
+  const because = ineligible.get(id) ?? (active ? undefined : 'inactive');
   return because === undefined ? [] : [{ id, because, isCustomer }];
 }
 
@@ -171,18 +178,18 @@ function limitInactive(excluded: readonly ExcludedPerson[]): readonly ExcludedPe
 
 function problemOf({ found, asked, room }: { found: number; asked: number; room: number }): Staffing['problem'] {
   if (found === 0) return 'nobody-to-ask';
-  // Despite its name, this also covers people who are active but barred.
+  // Despite its name, this also covers people who are active but ineligible.
   if (asked === 0) return 'nobody-active';
   return asked > room ? 'too-many-people' : undefined;
 }
 
-/** Barred people can't be delegates, and nor can the step's approvers, because each person has one vote in a step. */
+/** Ineligible people can't be delegates. Nor can the step's approvers, because each person has one vote in a step. */
 function delegatesOf(
   person: PersonId,
   asked: readonly PersonId[],
-  barred: ExclusionsByPerson,
+  ineligible: ExclusionsByPerson,
   { delegations, definition, at }: StaffingContext,
 ): readonly Delegate[] {
   const delegates = activeDelegates(delegations.get(person) ?? [], { definition, at });
-  return delegates.filter(({ id }) => !barred.has(id) && !asked.includes(id));
+  return delegates.filter(({ id }) => !ineligible.has(id) && !asked.includes(id));
 }

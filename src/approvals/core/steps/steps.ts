@@ -22,7 +22,7 @@ import { withSuccessors } from './succession';
 
 /**
  * Basic questions about a step and its approvers, and the conversions between a step's statuses. An approver who is no
- * longer asked stays in the list, marked as `left`. One who is `barred` still has a seat, but may not decide.
+ * longer asked stays in the list, marked as `left`. One who is `ineligible` still has a seat, but may not decide.
  */
 
 /** A step's `staffedAt` is the time of its last approver lookup. This value makes the next one due at once. */
@@ -49,7 +49,7 @@ export function termsOf({
   approvers,
   places,
   excluded,
-  barred,
+  ineligible,
   reminders,
   autoRemindedAt,
   extendedTo,
@@ -76,7 +76,7 @@ export function termsOf({
     vote,
     deadline,
     delivery,
-    barred,
+    ineligible,
     reminders,
     autoRemindedAt,
     extendedTo,
@@ -157,8 +157,8 @@ export const isRejectingOption = ({ vote }: Pick<Step, 'vote'>, option: number):
 export const canReject = (step: Pick<Step, 'vote'>, kind: Decision['kind']): boolean =>
   kind !== 'request-changes' && isObjection(step, { kind });
 
-export const isUndecided = ({ left, decision, barred }: Approver): boolean =>
-  left === undefined && decision === undefined && barred === undefined;
+export const isUndecided = ({ left, decision, ineligible }: Approver): boolean =>
+  left === undefined && decision === undefined && ineligible === undefined;
 
 /**
  * Why a person is not allowed to decide in a step. The approval itself knows its editors and requesters. Everyone else
@@ -166,13 +166,13 @@ export const isUndecided = ({ left, decision, barred }: Approver): boolean =>
  */
 export function exclusionReason(
   approval: Pick<Approval, 'requester' | 'formerRequesters'> & WithEditors,
-  { exclude, excluded, barred = [] }: Pick<Step, 'exclude' | 'excluded' | 'barred'>,
+  { exclude, excluded, ineligible = [] }: Pick<Step, 'exclude' | 'excluded' | 'ineligible'>,
   person: PersonId,
 ): ExcludedPerson['because'] | undefined {
   if (exclude.includes('last-editor') && unapprovedEditorsOf(approval).some((id) => id === person))
     return 'last-editor';
   if (exclude.includes('requester') && requestersOf(approval).some((id) => id === person)) return 'requester';
-  return [...barred, ...excluded].find(({ id }) => id === person)?.because;
+  return [...ineligible, ...excluded].find(({ id }) => id === person)?.because;
 }
 
 /** Whether the step had been escalated to the approver by the given time, so that their decision alone closes it. */

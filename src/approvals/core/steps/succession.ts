@@ -95,8 +95,8 @@ function roundAsDelegate(approvers: readonly Approver[], who: PersonId): number 
 export function firstRoundOf({ approvers }: Pick<StepSeats, 'approvers'>, who: PersonId, at: Instant): number {
   const round = roundAsDelegate(approvers, who);
   if (round === undefined) return 0;
-  const hasUsableRequest = approvers.some(({ left, decision, barred, askedAbout, delegates }) => {
-    const isSeatUndecided = left === undefined && decision === undefined && barred === undefined;
+  const hasUsableRequest = approvers.some(({ left, decision, ineligible, askedAbout, delegates }) => {
+    const isSeatUndecided = left === undefined && decision === undefined && ineligible === undefined;
     const isContentUnchanged = askedAbout === undefined;
     return isSeatUndecided && isContentUnchanged && delegates.some(({ id, until }) => id === who && at < until);
   });

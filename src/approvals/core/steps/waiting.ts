@@ -14,8 +14,8 @@ export function deactivatedIn(step: Step): readonly PersonId[] {
   const isReassigned = (person: PersonId) =>
     step.approvers.some(({ id, left }) => id === person && left?.reason === 'reassigned');
   const gone = [
-    // A deactivated approver leaves the step, but one who was added by hand stays in it as `barred`.
-    ...step.approvers.filter(({ left, barred }) => (left?.reason ?? barred) === 'inactive'),
+    // A deactivated approver leaves the step, but one who was added by hand stays in it as `ineligible`.
+    ...step.approvers.filter(({ left, ineligible }) => (left?.reason ?? ineligible) === 'inactive'),
     // A portal customer is stored as `inactive` without being deactivated. A reassigned or removed person isn't missed.
     ...step.excluded.filter(
       ({ id, because, isCustomer }) =>

@@ -174,5 +174,12 @@ function withApprovers(approval: Approval, step: Step, asks: ApproverSource, at:
   const newcomers = named
     .filter((id) => !rejoined.some((seat) => seat.id === id))
     .map((id): Approver => ({ id, round: 0, delegates: [] }));
-  return { ...reset, asks, approvers: [...rejoined, ...newcomers], places: undefined, excluded: [], barred: undefined };
+  return {
+    ...reset,
+    asks,
+    approvers: [...rejoined, ...newcomers],
+    places: undefined,
+    excluded: [],
+    ineligible: undefined,
+  };
 }

@@ -64,7 +64,7 @@ function retire(approval: Approval, table: TableSteps, { index, step }: IndexedR
     approvers: step.approvers.map((seat) => withoutSeat(seat, seat.left?.at ?? at)),
     places: undefined,
     excluded: [],
-    barred: undefined,
+    ineligible: undefined,
     when: undefined,
     row: { ...step.row, values: [], isRetired: true },
     status: 'left-out',

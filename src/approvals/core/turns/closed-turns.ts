@@ -6,7 +6,7 @@ import {
   awaitsRevision,
   contactOf,
   editorsWhoMayTakeOver,
-  isShelvedOrDormant,
+  isShelvedOrSuspended,
   mayTakeOver,
 } from '../editors/edit-state';
 import { awaitsCancelling, mayVouch } from '../editors/vouching';
@@ -33,7 +33,7 @@ export const closedTurnsOf = (approval: ClosedApproval): readonly ApprovalTurn[]
 
 /** The turns about an edit, or about a subject that Baton can't read. */
 export function subjectTurnsOf(approval: Approval): readonly ApprovalTurn[] {
-  if (approval.status === 'pending' || isShelvedOrDormant(approval)) return [];
+  if (approval.status === 'pending' || isShelvedOrSuspended(approval)) return [];
   // If Ann edits an approved page, its approval awaits a new request. A failed request awaits a revision.
   if (awaitsRevision(approval)) return firstPerPerson(revisionTurns(approval));
   if (!awaitsRequest(approval)) return accessTurns(approval);
@@ -43,8 +43,8 @@ export function subjectTurnsOf(approval: Approval): readonly ApprovalTurn[] {
 
 /** Returns `turns.changed` if the turns differ, which has the notices planned again. */
 export function turnEvents(before: Approval, after: Approval): readonly ApprovalEvent[] {
-  // Archiving the page or the definition makes this approval dormant, which also ends a later failed request's turns.
-  const affectsFailedRequest = after.listing?.failed !== undefined && before.isDormant !== after.isDormant;
+  // Archiving the page or the definition suspends this approval, which also ends a later failed request's turns.
+  const affectsFailedRequest = after.listing?.failed !== undefined && before.isSuspended !== after.isSuspended;
   return affectsFailedRequest || serializeTurns(before) !== serializeTurns(after) ? [{ type: 'turns.changed' }] : [];
 }
 

@@ -22,15 +22,15 @@ export function endEditRenewal(
   return ok({ next, events: turnEvents(approval, next) });
 }
 
-/** Whether a closed approval may be someone's turn, which making it dormant would end. */
+/** Whether a closed approval may be someone's turn, which suspending it would end. */
 export function hasReasonForTurn({ listing, outdatedAt, edited, unreadable }: Approval): boolean {
   // A retired approval has a successor that is approved and final.
   return !listing?.isRetired && (outdatedAt ?? edited ?? unreadable) !== undefined;
 }
 
-/** A dormant approval no longer asks anyone to deal with edits or lost access, because something is archived. */
-export function makeDormant(approval: Approval): Result<ApprovalTransition, ApprovalRefusal> {
-  if (approval.status === 'pending' || approval.isDormant) return err('unchanged');
-  const next = { ...approval, isDormant: true } as const;
+/** A suspended approval no longer asks anyone to deal with edits or lost access, because something is archived. */
+export function suspend(approval: Approval): Result<ApprovalTransition, ApprovalRefusal> {
+  if (approval.status === 'pending' || approval.isSuspended) return err('unchanged');
+  const next = { ...approval, isSuspended: true } as const;
   return ok({ next, events: turnEvents(approval, next) });
 }

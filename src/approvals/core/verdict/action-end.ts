@@ -1,6 +1,6 @@
 import type { Instant } from '../../../base/shared/brand';
 import type { Effect } from '../../../site/subjects/core/model';
-import { effectsOf, isDeleted, isSparedByRenewal } from '../approval';
+import { effectsOf, isDeleted, isSkippedByRenewal } from '../approval';
 import type { Approval } from '../model';
 import { isLabelMark } from './label-state';
 import { AS_RECORDED, unrenewedApprovalOf, voidReasonOf } from './verdict';
@@ -43,6 +43,6 @@ export const isRejectionReplaced = ({ status, listing }: Approval): boolean =>
 export function expectedEffects(approval: Approval): readonly Effect[] {
   if (approval.outdatedAt !== undefined || isRejectionReplaced(approval) || leavesApprovalInForce(approval)) return [];
   return effectsOf(approval)
-    .filter((effect) => !isSparedByRenewal(approval, effect))
+    .filter((effect) => !isSkippedByRenewal(approval, effect))
     .filter(({ type }) => type !== 'transition' || approval.subjectClosedAt === undefined);
 }

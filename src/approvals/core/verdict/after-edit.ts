@@ -81,10 +81,10 @@ export function isFollowedUp(request: Approval, onSubject: readonly Approval[]):
 
   const approved = lastApprovedBefore(request, onSubject);
   if (approved === undefined) return false;
-  // The approved approval keeps watching the page. It notes which failed request an edit came `after`, and is dormant
+  // The approved approval keeps watching the page. It notes which failed request an edit came `after`, and is suspended
   // while the page or the definition is archived.
   const isEditedAgain = approved.edited?.after === request.closedAt;
-  if (approved.isDormant || isEditedAgain) return true;
+  if (approved.isSuspended || isEditedAgain) return true;
 
   // Restoring the text is enough only if nothing has replaced the approval. A rejected renewal has, but one that Ben
   // cancelled before anyone objected hasn't.

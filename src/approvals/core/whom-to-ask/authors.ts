@@ -2,11 +2,11 @@ import { type AccountId, isFormer } from '../../../base/shared/brand';
 import type { SubjectState } from '../../../site/subjects/core/model';
 import type { Approval, Step } from '../model';
 
-/** Keeps `approval.authors`, whom a step that excludes the requester spares. See `spared-people.ts`. */
+/** Keeps `approval.authors`, whom a step that excludes the requester holds in reserve. See `reserve.ts`. */
 
 export type AuthorSource = Pick<SubjectState, 'subject'> & Partial<Pick<SubjectState, 'involved' | 'creator'>>;
 
-/** A work item's reporter, or the writer of a page's version and then its creator. Undefined if no step spares them. */
+/** A work item's reporter, or the writer of a page's version and then its creator. Undefined if no step needs them. */
 export function authorsAtStart(
   steps: readonly Step[],
   { subject, involved = {}, creator }: AuthorSource,

@@ -4,12 +4,12 @@ import { askedEditorsOf, withEditorsMarked } from '../editors/asked-editors';
 import { answersAsEditor } from '../editors/editor-answers';
 import type { Approval, Approver, ExcludedPerson, Step } from '../model';
 import { eligibleStaffing } from '../steps/eligibility';
-import { dropOrBarApprover, mergeApprovers } from '../steps/merge-approvers';
+import { dropOrMarkIneligible, mergeApprovers } from '../steps/merge-approvers';
 import { areEnough, countSeats, isInsteadSeat, needsAllToAgree, seatsIn, seatsOnOpening } from '../steps/quorum';
 import { hasInsteadSeats } from '../steps/steps';
 import { countOwnVacancies, hasAnswered, hasInsteadActed, isInsteadStandingBy } from '../steps/vacancies';
 import { lacksRow } from '../table/rows';
-import { authorsToSpare } from './spared-people';
+import { authorsForReserve } from './reserve';
 
 /**
  * The option "If no one is left, ask…". Its people join a step whose own approvers can't meet the quorum whatever they
@@ -108,7 +108,7 @@ function dispensableAuthors({ approval, index, step }: Position): readonly Exclu
     hasAnswered(seat.decision?.kind === 'abstain' ? { ...seat, decision: undefined } : seat);
   const keptSeats = step.approvers.filter((seat) => hasTakenSide(seat) || (seat.added && !seat.left));
   const staying = [...keptSeats.map(({ id }) => id), ...askedEditorsOf(approval, step)];
-  return authorsToSpare(approval, index).filter(({ id }) => !staying.includes(id));
+  return authorsForReserve(approval, index).filter(({ id }) => !staying.includes(id));
 }
 
 /**
@@ -118,7 +118,7 @@ function dispensableAuthors({ approval, index, step }: Position): readonly Exclu
 export function withoutNeedlessInstead<S extends Step>(approval: Approval, index: number, step: S, at: Instant): S {
   if (!isInsteadStandingBy(step)) return step;
   const approvers = step.approvers.map((seat) =>
-    seat.isInstead && seat.left === undefined ? dropOrBarApprover(seat, undefined, at) : seat,
+    seat.isInstead && seat.left === undefined ? dropOrMarkIneligible(seat, undefined, at) : seat,
   );
   const seats = seatsIn(approvers);
   const places = Math.max(
@@ -155,7 +155,7 @@ function seatsAfter({ approval, step }: Position, staffing: Staffing): Seats {
 
 /** Whether the step would pass if all approved. The consent of editors and of the `authors` doesn't count. */
 function canMeetQuorum({ quorum }: Step, { seats, places }: Seats, authors: readonly PersonId[] = []): boolean {
-  const usable = seats.filter(({ barred }) => barred === undefined);
+  const usable = seats.filter(({ ineligible }) => ineligible === undefined);
   const consenting = usable.filter((seat) => !answersAsEditor(seat) && !authors.includes(seat.id)).map(({ id }) => id);
   return areEnough(quorum, consenting, Math.max(places, seats.length) - usable.length);
 }

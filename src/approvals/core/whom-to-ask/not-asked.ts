@@ -5,14 +5,14 @@ import type { Approval, Approver, ExcludedPerson, Step } from '../model';
 import { excludedDeciders } from '../steps/eligibility';
 import { currentApprovers, exclusionReason, isUndecided, listsPeople, toOpenStep } from '../steps/steps';
 import { lacksRow } from '../table/rows';
-import { aboutToBeSpared, ranksToSpare } from './spared-people';
+import { aboutToJoinReserve, reserveRanks } from './reserve';
 
 /**
  * The people whom a definition or a requester lists have their seats from the start, even if the step never asks them.
  * This tells them from its approvers. It is only for showing, and decides nothing.
  */
 
-/** `mayBeAsked`: the step hasn't opened, and will spare the person if their colleagues can decide then. */
+/** `mayBeAsked`: the step hasn't opened, and will put the person in reserve if their colleagues can decide then. */
 export type NotAsked = ExcludedPerson & { readonly mayBeAsked?: true };
 
 /** `hasRequest` says whether the step has sent the person a request, if the caller knows. */
@@ -55,11 +55,11 @@ function notAskedOnOpening(approval: Approval, index: number, step: Step): reado
   const approvers = step.approvers.filter((seat) => !excluded.some(({ id }) => id === seat.id));
   const opened = toOpenStep({ ...step, approvers }, approval.startedAt);
   const steps = approval.steps.map((each) => (each === step ? opened : each));
-  const reasons = ranksToSpare(approval, index).flat();
-  const spared = aboutToBeSpared({ ...approval, steps }, index).flatMap(
+  const reasons = reserveRanks(approval, index).flat();
+  const reserve = aboutToJoinReserve({ ...approval, steps }, index).flatMap(
     (person) => reasons.find(({ id }) => id === person) ?? [],
   );
-  return [...excluded, ...spared.map((person): NotAsked => ({ ...person, mayBeAsked: true }))];
+  return [...excluded, ...reserve.map((person): NotAsked => ({ ...person, mayBeAsked: true }))];
 }
 
 /**

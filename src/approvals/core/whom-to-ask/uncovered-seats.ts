@@ -2,11 +2,11 @@ import type { Approval, OpenStep } from '../model';
 import { awayUntil } from '../steps/stand-in';
 import { LOOKUP_DUE } from '../steps/steps';
 import { awaitedIn } from '../steps/vote';
-import { needsSparedPeople } from './spared-people';
+import { needsReserve } from './reserve';
 
 /**
  * A decision can leave a step waiting for someone who can't act, as when a delegate of two people uses their only vote.
- * This makes the step's lookup due, which tells the requester, or asks a person whom the step has spared.
+ * This makes the step's lookup due, which tells the requester, or asks a person in reserve.
  */
 export function withLookupsForUncoveredSeats(before: Approval, after: Approval): Approval {
   const steps = after.steps.map((step, index) => {
@@ -14,7 +14,7 @@ export function withLookupsForUncoveredSeats(before: Approval, after: Approval):
     if (step.status !== 'open' || former?.status !== 'open') return step;
     const formerAbsences = unreportedAbsencesIn(before, former);
     const hasNewAbsence = unreportedAbsencesIn(after, step).some((id) => !formerAbsences.includes(id));
-    const hasNewNeed = needsSparedPeople(after, index, step) && !needsSparedPeople(before, index, former);
+    const hasNewNeed = needsReserve(after, index, step) && !needsReserve(before, index, former);
     return hasNewAbsence || hasNewNeed ? { ...step, staffedAt: LOOKUP_DUE } : step;
   });
   return steps.every((step, index) => step === after.steps[index]) ? after : { ...after, steps };

@@ -1,5 +1,5 @@
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
-import { effectsOf, isSparedByRenewal } from '../../core/approval';
+import { effectsOf, isSkippedByRenewal } from '../../core/approval';
 import { approvedVersionOf } from '../../core/content/page-versions';
 import type { Approval, CancelReason, Step } from '../../core/model';
 import { expectedEffects, isRejectionReplaced, leavesApprovalInForce } from '../../core/verdict/action-end';
@@ -66,7 +66,7 @@ function skippedActionNotes(approval: Approval): readonly Phrase[] {
   if (isRejectionReplaced(approval))
     return [['A newer request has started, so Baton skipped the actions that follow this outcome.']];
   if (approval.subject.kind !== 'work-item') return [];
-  return effectsOf(approval).some((action) => isSparedByRenewal(approval, action))
+  return effectsOf(approval).some((action) => isSkippedByRenewal(approval, action))
     ? [['This renews an approval that still held, so Baton didn’t change the status.']]
     : [['The work item was closed after the request, so Baton didn’t change its status.']];
 }

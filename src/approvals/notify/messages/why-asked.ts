@@ -5,7 +5,7 @@ import type { Approval, ExcludedPerson, Step } from '../../core/model';
 import { isInsteadSeat } from '../../core/steps/quorum';
 import type { Seat } from '../../core/steps/seat';
 import { currentApprovers } from '../../core/steps/steps';
-import { authorsToSpare } from '../../core/whom-to-ask/spared-people';
+import { authorsForReserve } from '../../core/whom-to-ask/reserve';
 import { namesFor } from './message';
 
 /** Explains a request that its reader wouldn't expect. It names people and steps, so it isn't for outside readers. */
@@ -17,7 +17,7 @@ export const whyAskedNotes = (approval: Approval, seat: Seat, reader: PersonId):
 function insteadNotes(approval: Approval, { index, step, approver }: Seat, reader: PersonId): readonly Phrase[] {
   if (!isInsteadSeat(step, approver)) return [];
   const who = approver.id === reader ? phrase`You’re` : phrase`${{ person: approver.id }} is`;
-  const people = withOwnWorkIn(step, authorsToSpare(approval, index));
+  const people = withOwnWorkIn(step, authorsForReserve(approval, index));
   if (people.length === 0) return [phrase`${who} asked because this step has too few other approvers.`];
   const alone = currentApprovers(step).some(({ id }) => people.includes(id)) ? ' alone' : '';
   return [phrase`${who} asked because ${namesFor(reader, people)} can’t approve their own work${alone}.`];

@@ -5,7 +5,7 @@ import { isDeferred } from '../../../messaging/core/quiet';
 import { requestRoundOf } from '../../../messaging/core/replaced';
 import { CLOSED_SINCE } from '../../../site/subjects/core/closure';
 import { stepOverdueSince } from '../../core/deadlines/overdue';
-import { isSparedReminder } from '../../core/deadlines/reminding';
+import { skipsReminder } from '../../core/deadlines/reminding';
 import { shownReason } from '../../core/editors/editor-seats';
 import type { Approval, OpenStep } from '../../core/model';
 import { readerSeat } from '../../core/steps/seat';
@@ -67,14 +67,14 @@ function obsoleteReasonForReader(approval: Approval, planned: PlannedNotificatio
   if (!seat.ok)
     return seat.error === 'already-decided' ? 'decided-before-sent' : notAskedReason(approval, index, recipient);
   if (kind !== 'reminder') return undefined;
-  return hasBecomeSpared(approval, step, planned) ? 'spared-before-sent' : pausedReason(approval, step);
+  return isNowSkipped(approval, step, planned) ? 'spared-before-sent' : pausedReason(approval, step);
 }
 
 /** Whether the reader went away, or asked a question, while their scheduled reminder waited. */
-function hasBecomeSpared(approval: Approval, step: OpenStep, reminder: PlannedNotification): boolean {
+function isNowSkipped(approval: Approval, step: OpenStep, reminder: PlannedNotification): boolean {
   const { step: index, recipient } = reminder;
   const isByHand = reminderNumber(reminder) === step.remindedBy?.number;
-  return isDeferred(reminder) && !isByHand && recipient !== undefined && isSparedReminder(approval, index, recipient);
+  return isDeferred(reminder) && !isByHand && recipient !== undefined && skipsReminder(approval, index, recipient);
 }
 
 /** Whether the reader has a newer request, or a newer reminder that would arrive together with this one. */

@@ -3,7 +3,7 @@ import { reminderKey } from '../../../messaging/core/keys';
 import type { PlannedNotification } from '../../../messaging/core/model';
 import { questionAt } from '../../core/commands/questions';
 import { withOwner } from '../../core/customer';
-import { isAwayNow, isSparedReminder, peopleRemindedBy, possibleDecidersIn } from '../../core/deadlines/reminding';
+import { isAwayNow, peopleRemindedBy, possibleDecidersIn, skipsReminder } from '../../core/deadlines/reminding';
 import { isRespondingEditor } from '../../core/editors/edit-state';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
@@ -14,7 +14,7 @@ import { turnsOf } from '../../core/turns/turns';
 import { eventNoticeKey, forwardedKey, moderatorReminderKey, turnNoticeKey } from '../keys';
 import { withStandIn } from './forwarding';
 
-/** Says who gets a step's reminder. One that an approver is spared goes to the person whom they wait for. */
+/** Says who gets a step's reminder. One that skips an approver goes to the person whom they wait for. */
 
 type Entry = { readonly sequence: number; readonly at?: number; readonly event: ApprovalEvent };
 type StepReminded = Extract<ApprovalEvent, { type: 'step.reminded' }>;
@@ -49,7 +49,7 @@ function decisionReminders(approval: Approval, { step, by, number }: StepReminde
   // A manual reminder is sent even if the person is away, because the sender has seen the absence.
   const byHand = by.type === 'account' ? peopleRemindedBy(approval, step, by.accountId) : undefined;
   return possibleDecidersIn(approval, step)
-    .filter((person) => (byHand === undefined ? !isSparedReminder(approval, step, person) : byHand.includes(person)))
+    .filter((person) => (byHand === undefined ? !skipsReminder(approval, step, person) : byHand.includes(person)))
     .map((recipient) => reminderKey({ step, recipient, number }));
 }
 

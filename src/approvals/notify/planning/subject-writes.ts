@@ -1,5 +1,5 @@
 import type { PlannedNotification } from '../../../messaging/core/model';
-import { awaitsRestore, effectsOf, isSparedByRenewal, isSubjectGone } from '../../core/approval';
+import { awaitsRestore, effectsOf, isSkippedByRenewal, isSubjectGone } from '../../core/approval';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
 import { leavesApprovalInForce } from '../../core/verdict/action-end';
@@ -31,7 +31,7 @@ export function subjectUpdates(approval: Approval, events: readonly ApprovalEven
   return [
     ...property,
     OUTCOME_COMMENT,
-    ...actions.flatMap((action, index) => (isSparedByRenewal(approval, action) ? [] : [actionKey(index)])),
+    ...actions.flatMap((action, index) => (isSkippedByRenewal(approval, action) ? [] : [actionKey(index)])),
   ];
 }
 

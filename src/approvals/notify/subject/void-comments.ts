@@ -8,7 +8,7 @@ import { type NotificationStore, notificationKey } from '../../../messaging/deli
 import type { SubjectKey } from '../../../site/subjects/core/model';
 import { isApplied } from '../../../site/subjects/core/writes/write';
 import type { Subjects } from '../../../site/subjects/subjects';
-import { effectsOf, isDeleted, isSparedByRenewal } from '../../core/approval';
+import { effectsOf, isDeleted, isSkippedByRenewal } from '../../core/approval';
 import type { Approval } from '../../core/model';
 import { AS_RECORDED, overrulerOf, seriesOf, splitByAge, verdictOf, voidReasonOf } from '../../core/verdict/verdict';
 import type { StoredApproval } from '../../store/store';
@@ -122,6 +122,6 @@ async function loadMadeActions(
     rows.length === 0 || rows.some(({ key, progress }) => key === keyOf(index) && progress.status === 'sent');
   // A renewal leaves the work item where the approval before it has moved it.
   return actions.flatMap((action, index) =>
-    action.type !== 'add-label' && (hasRun(index) || isSparedByRenewal(approval, action)) ? [action] : [],
+    action.type !== 'add-label' && (hasRun(index) || isSkippedByRenewal(approval, action)) ? [action] : [],
   );
 }

@@ -42,7 +42,7 @@ export function fixOfStuckStep(approval: Approval, step: Step, reason: DeadlockR
 
 function fixOfSeats(approval: Approval, step: Step, reason: DeadlockReason): Fix {
   // An added approver doesn't make up for a person whom the quorum names, or who keeps a seat but can't decide.
-  const needsSameSeat = step.quorum.type === 'named' || currentApprovers(step).some(({ barred }) => barred);
+  const needsSameSeat = step.quorum.type === 'named' || currentApprovers(step).some(({ ineligible }) => ineligible);
   // The space admin who started a run may add a person only if there is no seat to reassign.
   const isVacancyInRun = approval.runBy !== undefined && deactivatedIn(step).length > 0;
   const prefersSeat = reason !== 'tie' && (needsSameSeat || isVacancyInRun);

@@ -67,7 +67,7 @@ export async function renewAfterEdit(
   return endRenewal(await updateListing(deps, stored), because);
 }
 
-/** Also asks whether the subject's space is archived, which makes the approval dormant, and so ends the renewal. */
+/** Also asks whether the subject's space is archived, which suspends the approval, and so ends the renewal. */
 async function readForRenewal(deps: EditRenewalDeps, process: Process, current: StoredApproval): ReturnType<Process> {
   const read = await process(current, { reads: true });
   const state = read.state && (await deps.subjects.confirmArchive(read.state));

@@ -40,7 +40,7 @@ export type EditorDeps = WorkItemEditorDeps &
   };
 
 /**
- * Adds those facts to a reading. A "retired" approval needs none, because a newer one has replaced it. A "dormant" one,
+ * Adds those facts to a reading. A "retired" approval needs none, because a newer one has replaced it. A suspended one,
  * whose subject or definition was archived or deleted, needs to know whether the definition is active.
  */
 export async function addEditFacts(
@@ -52,7 +52,7 @@ export async function addEditFacts(
   if (approval.subject.kind === 'work-item') {
     const [authors, definition, startObstacle] = await Promise.all([
       fetchNewEditors(deps, approval, reading),
-      approval.isDormant ? readDefinitionState(deps, approval) : undefined,
+      approval.isSuspended ? readDefinitionState(deps, approval) : undefined,
       findStartObstacle(deps, approval, reading),
     ]);
     return { ...reading, authors, definition, startObstacle };
@@ -75,7 +75,7 @@ async function readEditFacts(
   approval: Approval,
   reading: SubjectReading,
 ): Promise<Pick<SubjectReading, 'authors' | 'definition' | 'renewalSteps'>> {
-  const { terms, edited, isDormant } = approval;
+  const { terms, edited, isSuspended } = approval;
   const excludesEditors = approval.status === 'pending' && needsEveryEditor(approval);
   if (terms.changes.onChange === 'ignore' && approval.afterEdit === undefined && !excludesEditors) return {};
   const isIgnoredEdit = reading.isMinor && !isFileReplaced(approval.basis, reading.content);
@@ -84,7 +84,7 @@ async function readEditFacts(
   const isEdited = approval.status === 'approved' && (isNewText || edited !== undefined);
   return {
     authors: isNotFinal || isEdited ? await readAuthors(deps, approval, reading) : undefined,
-    ...((isEdited || isDormant) && (await readDefinition(deps, approval))),
+    ...((isEdited || isSuspended) && (await readDefinition(deps, approval))),
   };
 }
 

@@ -25,10 +25,10 @@ export async function findStartObstacle(
 ): Promise<StartObstacle | undefined> {
   if (!mayNeedSuccessor(approval, content.digest, deps.clock.now())) return undefined;
   const obstacle = await tryNextStart(deps, approval, state, content);
-  // Under an archived definition, an edit of approved content is no one's turn, and the approval is dormant instead.
-  const isDormant =
+  // Under an archived definition, an edit of approved content is no one's turn, and the approval is suspended instead.
+  const isSuspended =
     obstacle === 'definition-archived' && approval.status === 'approved' && !isEnding(approval, deps.clock.now());
-  return isDormant ? undefined : obstacle;
+  return isSuspended ? undefined : obstacle;
 }
 
 /**

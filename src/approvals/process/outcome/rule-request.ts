@@ -1,5 +1,5 @@
 import { outdates } from '../../core/content/outdated';
-import { isShelvedOrDormant } from '../../core/editors/edit-state';
+import { isShelvedOrSuspended } from '../../core/editors/edit-state';
 import type { FieldSource } from '../../core/fields/fields';
 import type { Approval, RenewalFault } from '../../core/model';
 import { isRequestedAgainByBaton, stopsMeetingRule } from '../../core/rule/watch-rule';
@@ -30,7 +30,7 @@ export async function requestAfterRule(deps: RenewalDeps, { id, state }: StoredA
 }
 
 async function tryToStart(deps: RenewalDeps, approval: Approval): Promise<RenewalFault | undefined> {
-  if (approval.status !== 'approved' || isShelvedOrDormant(approval)) return undefined;
+  if (approval.status !== 'approved' || isShelvedOrSuspended(approval)) return undefined;
   const onSubject = (await deps.loadApprovals(approval.subject)).map(({ state }) => state);
   const isOpen = seriesOf(onSubject, approval).some(({ status }) => status === 'pending');
   if (isOpen || successorsOf(approval, onSubject).length > 0) return undefined;

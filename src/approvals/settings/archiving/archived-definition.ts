@@ -15,7 +15,7 @@ import { syncShownState } from './archived-state';
 
 /**
  * When an approved subject is edited, or Baton can't read it any more, it becomes someone's turn to act, such as to
- * request approval again. No one can request an archived definition, so archiving makes such approvals dormant: they
+ * request approval again. No one can request an archived definition, so archiving suspends such approvals: they
  * are no one's turn. Restoring the definition has them checked again. Both can also change the state that a subject shows.
  *
  * Other approvals record the obstacle, so that their messages give advice instead of Request again. Turning direct
@@ -97,10 +97,10 @@ async function syncTurns(services: ApprovalServices, { id }: Approval, obstacle?
   switch (changeFor(stored.state, obstacle)) {
     case 'read':
       return queueKeptTask(services, readTask.of({ type: 'read-subject', approvals: [id] }));
-    case 'make-dormant': {
-      const dormant = await approvals.note(stored, { type: 'make-dormant' });
+    case 'suspend': {
+      const suspended = await approvals.note(stored, { type: 'suspend' });
       // A lapse stays someone's turn.
-      if (changeFor(dormant.state, obstacle) === 'note') await approvals.noteStartObstacle(dormant, obstacle);
+      if (changeFor(suspended.state, obstacle) === 'note') await approvals.noteStartObstacle(suspended, obstacle);
       return approvals.queueRelay(id);
     }
     case 'note':
@@ -111,13 +111,13 @@ async function syncTurns(services: ApprovalServices, { id }: Approval, obstacle?
   }
 }
 
-type Change = 'read' | 'make-dormant' | 'note';
+type Change = 'read' | 'suspend' | 'note';
 
 function changeFor(approval: Approval, obstacle: SettingObstacle | undefined): Change | undefined {
   if (obstacle === undefined) return changeWithoutObstacle(approval);
-  const { status, isDormant, startObstacle } = approval;
+  const { status, isSuspended, startObstacle } = approval;
   if (obstacle === 'definition-archived' && approval.status === 'approved') {
-    if (!isDormant && approval.shelved === undefined && hasReasonForTurn(approval)) return 'make-dormant';
+    if (!isSuspended && approval.shelved === undefined && hasReasonForTurn(approval)) return 'suspend';
     if (approval.validity !== 'lapsed') return undefined;
   }
   // An open approval may yet be rejected, and the click that rejects it reads no definition.
@@ -126,9 +126,9 @@ function changeFor(approval: Approval, obstacle: SettingObstacle | undefined): C
 }
 
 function changeWithoutObstacle(approval: Approval): Change | undefined {
-  // An approval stays dormant if its page is archived, which only a read of the page shows.
+  // An approval stays suspended if its page is archived, which only a read of the page shows.
   const mayResume = approval.status === 'approved' && approval.shelved === undefined && !approval.listing?.isRetired;
-  if (approval.isDormant && mayResume) return 'read';
+  if (approval.isSuspended && mayResume) return 'read';
   if (!isSettingObstacle(approval.startObstacle)) return undefined;
   // Before anyone is asked for a new request, a read finds out whether something else prevents it.
   return asksForRequest(approval) && turnsOf(approval).length > 0 ? 'read' : 'note';

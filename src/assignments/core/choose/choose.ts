@@ -57,11 +57,11 @@ export function coveringTeamFor(
   return canTake(cover, work) && (isCovering || !canTakeSoon(first, work)) ? cover : undefined;
 }
 
-/** The pool as a fallback. Members who work only on call are "spared" (never asked), unless the rule is for on-call. */
+/** The pool as a fallback. Members who work only on call are never asked, unless the rule is for on-call. */
 export function asFallback(team: Team, { strategy }: RoutingRule): Team {
   if (strategy === 'on-call') return team;
   const members = team.members.map((member) =>
-    member.isOnlyOnCall ? { ...member, isWorking: false, isSpared: true } : member,
+    member.isOnlyOnCall ? { ...member, isWorking: false, isNeverAsked: true } : member,
   );
   return { ...team, members };
 }

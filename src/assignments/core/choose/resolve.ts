@@ -330,8 +330,8 @@ function assign(
 
 function fallBackOrWait(transition: AssignmentTransition, attempt: SearchAttempt, choice: RoutingChoice): Resolution {
   const { rule, team, teams, search } = attempt;
-  const spared = team.members.filter(({ isSpared }) => isSpared).map(({ id }) => id);
-  const askable = choice.candidates.filter(([id]) => !spared.includes(id));
+  const neverAsked = team.members.filter(({ isNeverAsked }) => isNeverAsked).map(({ id }) => id);
+  const askable = choice.candidates.filter(([id]) => !neverAsked.includes(id));
   const obstacle = obstacleOf(transition.next, askable, rule.strategy);
   const fallback = teams.get(rule.fallbackPool ?? team.id);
   // Paged work waits for no pool but its rule's.
@@ -433,7 +433,7 @@ function canFallBackTo(fallback: Team | undefined, transition: AssignmentTransit
     return !isOnlyLeadPaged(transition) && canAskSomeoneNow(transition, { ...attempt, team });
   if (transition.next.escalation !== undefined) return canAskSomeoneNow(transition, { ...attempt, team });
   // Other work can wait there for the next shift.
-  return team.members.some(({ isSpared }) => !isSpared);
+  return team.members.some(({ isNeverAsked }) => !isNeverAsked);
 }
 
 const endsCoveringShift = (transition: AssignmentTransition, { formerPool, rule }: SearchAttempt): boolean =>

@@ -62,7 +62,9 @@ const onCallFrom = (team: Team, at: Instant): Instant => (isShiftRunning(team) ?
 
 const atWorkFrom = (team: Team): Instant =>
   Math.min(
-    ...team.members.filter(({ isActive, isSpared }) => isActive && !isSpared).map(({ id }) => nextAtWork(team, id)),
+    ...team.members
+      .filter(({ isActive, isNeverAsked }) => isActive && !isNeverAsked)
+      .map(({ id }) => nextAtWork(team, id)),
   );
 
 /** For a person without working hours, that is in 24 hours. */

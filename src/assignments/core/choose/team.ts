@@ -23,7 +23,7 @@ export type Team = {
     readonly leave?: Absence;
     readonly isAddedByLead?: true;
     /** The rule never asks them, so waiting for them is pointless. */
-    readonly isSpared?: boolean;
+    readonly isNeverAsked?: boolean;
   })[];
   /** Set if the pool has Jira groups: their IDs, and the members who are in the pool only through them. */
   readonly groups?: { readonly ids: readonly string[]; readonly members: ReadonlySet<AccountId> };

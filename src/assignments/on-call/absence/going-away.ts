@@ -17,7 +17,7 @@ import { leaveNoticesIn } from '../../core/on-call/leaves';
 import { LOOKAHEAD_DAYS } from '../../core/on-call/rotation';
 import { daysFrom, joinBy, spanOf } from '../../core/on-call/spans';
 import { applySwitches, positionOf } from '../../core/switches';
-import { adoptingPoolOf } from '../../core/waiting/stranded';
+import { adoptingPoolOf } from '../../core/waiting/outside-rules';
 import type { Pools } from '../../definition/pools';
 import type { Tables } from '../../definition/tables';
 import type { AssignmentCommands } from '../../router/commands';

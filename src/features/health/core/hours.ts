@@ -2,9 +2,9 @@ import type { HealthSample } from '../../../base/runtime/samples';
 import type { Instant } from '../../../base/shared/brand';
 import { HOUR_MS, hourOf, MINUTE_MS } from '../../../base/shared/durations';
 import { mergeHistograms, percentile } from '../../../base/shared/histogram';
+import { WORKSPACE_GONE } from '../../../messaging/core/cut-off';
 import { isMessage } from '../../../messaging/core/delivery';
 import { arrivalStatusOf, type Notification, type RowArrival } from '../../../messaging/core/model';
-import { WORKSPACE_GONE } from '../../../messaging/core/stranded';
 import type { CallsView, Counts, PeriodView } from '../contract';
 
 /** Each latency bucket is this many times as wide as the previous one, so percentiles are accurate to within 10%. */

@@ -29,7 +29,7 @@ import { REPLACED } from '../words';
  * Slack message wins, so the progress is shown before the click's check is queued.
  *
  * Delivery normally redraws the message from its notification (its "row"). A message that delivery can't update, such
- * as a duplicate left by a retried post, is "stranded", and is replaced through the click's response URL instead.
+ * as a duplicate left by a retried post, is a stray, and is replaced through the click's response URL instead.
  */
 
 export type ClickProgressDeps = {
@@ -56,18 +56,18 @@ export type ClickProgress = {
   begin(accepted: ClickConfirmation, screen?: ProgressScreen): Promise<void>;
   /** Queues a delivery task that redraws the clicked message. Never throws. */
   redraw(clicked: ClickedRow, delaySeconds?: number): Promise<void>;
-  /** Queues `clearIfStranded` for the clicked message (the "copy"). Never throws. */
+  /** Queues `clearIfStray` for the clicked message (the "copy"). Never throws. */
   syncCopy(to: ClickedPlace): Promise<void>;
   /**
    * The same for a button that opens a form. The submission can come at any time and has no response URL, so this
    * queues all attempts in advance.
    */
   syncCopyAfterForm(to: ClickedPlace): Promise<void>;
-  /** Replaces a stranded message with the present state. A response URL works without membership in the channel. */
-  clearIfStranded(task: StrandedTask): Promise<void>;
+  /** Replaces a stray message with the present state. A response URL works without membership in the channel. */
+  clearIfStray(task: StrayTask): Promise<void>;
 };
 
-type StrandedTask = Extract<SlackTask, { type: 'stranded-progress' }>;
+type StrayTask = Extract<SlackTask, { type: 'stranded-progress' }>;
 
 /** By then, an update that timed out has arrived if it ever does. */
 const LATE_UPDATE_SECONDS = 30;
@@ -145,7 +145,7 @@ export function createClickProgress({
     await Promise.all(COPY_SYNC_DELAY_SECONDS.map((_, attempt) => syncCopy(to, attempt)));
   }
 
-  async function clearIfStranded({ type: _, looks: attempt = 0, ...copy }: StrandedTask): Promise<void> {
+  async function clearIfStray({ type: _, looks: attempt = 0, ...copy }: StrayTask): Promise<void> {
     const content = await renderCopy(copy);
     if (content === undefined) return;
     const isDeliveryStillTrying = content === 'undecided';
@@ -181,5 +181,5 @@ export function createClickProgress({
     }
   }
 
-  return { begin, redraw, syncCopy, syncCopyAfterForm, clearIfStranded };
+  return { begin, redraw, syncCopy, syncCopyAfterForm, clearIfStray };
 }

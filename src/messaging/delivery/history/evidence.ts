@@ -5,9 +5,9 @@ import { type AuditEntry, toAuditWrite } from '../../../base/runtime/audit';
 import { keyPart } from '../../../base/runtime/document';
 import { toPersonId } from '../../../base/shared/brand';
 import { TOLD_IN_CHANNEL } from '../../core/channel/membership';
+import { WORKSPACE_GONE } from '../../core/cut-off';
 import { type Kind, NOT_ASKED, type Notification, type Reason } from '../../core/model';
 import { NOT_SEEN, startsWithEmail } from '../../core/next-action';
-import { WORKSPACE_GONE } from '../../core/stranded';
 
 /**
  * The rows of notifications are deleted after a while, but the audit log must still show who was notified, and how. So

@@ -7,6 +7,7 @@ import { ConflictError } from '../../../base/shared/errors';
 import type { People } from '../../../site/people/core/model';
 import { revealedAt } from '../../core/arrival';
 import { redrawAfterDelivery } from '../../core/clicked';
+import { isCutOff, markCutOff, mayHaveEmailCopy } from '../../core/cut-off';
 import { isChannelNotice, type Notification, type Operation, type PlannedNotification } from '../../core/model';
 import { nextAction } from '../../core/next-action';
 import { clicksOn, type Snapshot } from '../../core/notifier';
@@ -14,7 +15,6 @@ import { belongsInInbox, newNotification } from '../../core/obsolete';
 import { markClaimed, markDelivered, markFailed, postpone, settleExpiredClaim, suppress } from '../../core/progress';
 import { deferForQuietHours } from '../../core/quiet';
 import { limitWait } from '../../core/stall';
-import { isCutOff, markStranded, mayHaveEmailCopy } from '../../core/stranded';
 import { latestCorrelation, withRetryCounts } from '../../core/trace';
 import type { Wording } from '../../core/wording';
 import { CHANNEL_PACE, reservePostTime } from '../channel-pace';
@@ -345,5 +345,5 @@ function refreshRow(row: Notification, snapshot: Snapshot, reader: Reader, at: I
   // A request can reopen long after its workspace has gone, as after an undo.
   const mustAskAgain =
     isCutOff(updated, isGone) && !mayHaveEmailCopy(updated) && snapshot.obsoleteReason(updated) === undefined;
-  return deferForQuietHours(address(mustAskAgain ? markStranded(updated, at) : updated, at), quietUntil, at);
+  return deferForQuietHours(address(mustAskAgain ? markCutOff(updated, at) : updated, at), quietUntil, at);
 }

@@ -43,11 +43,11 @@ const isAwaited = (approver: ApproverView, { state }: StepView): boolean =>
   approverBadge(approver, state).tone === 'waiting';
 
 function approverFacts(approver: ApproverView, step: StepView, people: PeopleNames): readonly Fact[] {
-  const { away, decision, left, removal, onTop, hasEdited, spared } = approver;
+  const { away, decision, left, removal, onTop, hasEdited, reserveReason } = approver;
   return [
     ...(decision === undefined ? [] : decisionFacts(decision, people)),
     removal ? texts.removedBy(people.nameOf(removal.by), removal.reason) : left,
-    spared && texts.spared(spared),
+    reserveReason && texts.inReserve(reserveReason),
     hasEdited && left === undefined && texts.hasEdited,
     hasEdited && !onTop && decision?.kind === 'vote' && texts.voteOnTop,
     away && awayText(away),

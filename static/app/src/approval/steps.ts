@@ -40,14 +40,14 @@ export type RowContext = {
 };
 
 export function approverBadge(
-  { decision, left, spared }: ApproverView,
+  { decision, left, reserveReason }: ApproverView,
   state: StepView['state'],
   context: RowContext = {},
 ): Badge {
   const { undecided } = texts;
   if (decision !== undefined) return decisionBadge(decision, context);
   if (left !== undefined || isFinished(state)) return { tone: 'quiet', label: undecided.never };
-  if (spared !== undefined) return { tone: 'quiet', label: undecided.ifNeeded };
+  if (reserveReason !== undefined) return { tone: 'quiet', label: undecided.ifNeeded };
   if (state !== 'open') return laterBadge(context);
   if (context.isWholeStep) return { tone: 'waiting', label: undecided.now, iconLabel: undecided.waiting };
   return { tone: 'waiting', label: undecided.waiting };

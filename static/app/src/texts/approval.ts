@@ -175,7 +175,7 @@ export const stepTexts = {
     ifNeeded: 'If needed',
     never: 'No decision',
   },
-  spared: (reason: string) => `Asked only if colleagues can’t decide: this person ${reason}.`,
+  inReserve: (reason: string) => `Asked only if colleagues can’t decide: this person ${reason}.`,
   byDelegate: (name: string) => `Decided by ${name} as delegate`,
   votedFor: (options: string) => `For ${options}`,
   inPlaceOf: (name: string, hasLeft: boolean) => `In place of ${name}${hasLeft ? ', who left' : ''}`,

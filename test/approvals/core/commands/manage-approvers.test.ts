@@ -111,9 +111,9 @@ describe('reassign', () => {
       'person-excluded',
     ],
     [
-      'refuses a barred person as the new approver, even if the step would not ask them',
+      'refuses an ineligible person as the new approver, even if the step would not ask them',
       [strict],
-      [staffing([ADA, BEN], { barred: [{ id: DEV, because: 'assignee' }] }), reassignment(ADA, DEV)],
+      [staffing([ADA, BEN], { ineligible: [{ id: DEV, because: 'assignee' }] }), reassignment(ADA, DEV)],
       'person-excluded',
     ],
     ['refuses an inactive account', [pair], [but({ active: false }, reassignment(ADA, CLEO))], 'person-inactive'],
@@ -172,16 +172,16 @@ describe('reassign', () => {
   });
 
   it('keeps the step open when the new approver is excluded later', () => {
-    const barred = staffing([ADA, BEN], { excluded: [{ id: CLEO, because: 'assignee' }] });
-    const stuck = played([pair], reassignment(ADA, CLEO), barred, decision(BEN));
+    const ineligible = staffing([ADA, BEN], { excluded: [{ id: CLEO, because: 'assignee' }] });
+    const stuck = played([pair], reassignment(ADA, CLEO), ineligible, decision(BEN));
 
     expect(stuck.next).toMatchObject({ status: 'pending', steps: [{ deadlock: { reason: 'quorum-out-of-reach' } }] });
     expect(
-      played([pair], reassignment(ADA, CLEO), barred, decision(BEN), reassignment(CLEO, DEV), decision(DEV)).next
+      played([pair], reassignment(ADA, CLEO), ineligible, decision(BEN), reassignment(CLEO, DEV), decision(DEV)).next
         .status,
     ).toBe('approved');
     expect(
-      played([pair], reassignment(ADA, CLEO), barred, staffing([ADA, BEN, CLEO]), decision(BEN)).next.steps[0],
+      played([pair], reassignment(ADA, CLEO), ineligible, staffing([ADA, BEN, CLEO]), decision(BEN)).next.steps[0],
     ).not.toHaveProperty('deadlock');
   });
 

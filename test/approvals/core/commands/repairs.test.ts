@@ -90,11 +90,11 @@ describe('closing a vote before its quorum has voted', () => {
       ...more,
     },
   ];
-  const barred = [
+  const ineligible = [
     { id: RITA, because: 'requester' },
     { id: OLGA, because: 'assignee' },
   ] as const;
-  const OPENED = staffing(THREE, { barred });
+  const OPENED = staffing(THREE, { ineligible });
 
   it.each<[string, AccountId, CommandCaller, string]>([
     ['the moderator', DEV, asker(DEV), 'accepted'],

@@ -33,8 +33,8 @@ import { type Dated, DEV, lastAnswer, later, played, statusesOf } from '../../..
 
 /** The approvers of the first step, such as `ada`, `ada #1` in a later round, or `ada: inactive`. */
 const who = (steps: readonly StepDefinition[], ...commands: readonly Dated[]) =>
-  played(steps, ...commands).next.steps[0]?.approvers.map(({ id, round, left, barred }) => {
-    const problem = left?.reason ?? (barred === undefined ? undefined : `barred as ${barred}`);
+  played(steps, ...commands).next.steps[0]?.approvers.map(({ id, round, left, ineligible }) => {
+    const problem = left?.reason ?? (ineligible === undefined ? undefined : `ineligible as ${ineligible}`);
     return `${id}${round === 0 ? '' : ` #${round}`}${problem === undefined ? '' : `: ${problem}`}`;
   });
 
@@ -104,14 +104,14 @@ describe('a later lookup', () => {
       ['ada', 'ben', 'cleo', 'dev'],
     ],
     [
-      'bars an approver added by hand who is inactive',
+      'marks as ineligible an approver added by hand who is inactive',
       [first, addition(CLEO), staffing([ADA, BEN], { excluded: [inactive(CLEO)] })],
-      ['ada', 'ben', 'cleo: barred as inactive'],
+      ['ada', 'ben', 'cleo: ineligible as inactive'],
     ],
     [
-      'bars an approver added by hand who is excluded',
+      'marks as ineligible an approver added by hand who is excluded',
       [first, addition(CLEO), staffing([ADA, BEN], { excluded: [{ id: CLEO, because: 'last-editor' }] })],
-      ['ada', 'ben', 'cleo: barred as last-editor'],
+      ['ada', 'ben', 'cleo: ineligible as last-editor'],
     ],
     [
       'does not bring back an approver who reassigned the step',

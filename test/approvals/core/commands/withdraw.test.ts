@@ -67,7 +67,7 @@ describe('withdrawing a decision in an open step', () => {
     expect(lastAnswer(pair, found, decision(DEV), withdrawal(ADA))).toBe('nothing-to-withdraw');
   });
 
-  it('bars an approver who is now excluded, and reports the deadlock', () => {
+  it('marks as ineligible an approver who is now excluded, and reports the deadlock', () => {
     const excluding = staffing([BEN], { excluded: [{ id: ADA, because: 'assignee' }] });
     const { next } = played(
       [userStep([ADA, BEN], { type: 'number', pass: 2 })],

@@ -183,13 +183,13 @@ describe('staffingOf with any people and delegations', () => {
     await fc.assert(
       fc.property(someFound, someAround, (people, about) => {
         const staffing = staffingOf({ people }, about);
-        const barred: readonly (PersonId | undefined)[] = about.exclude
+        const ineligible: readonly (PersonId | undefined)[] = about.exclude
           .filter((each) => each !== 'earlier-deciders')
           .map((each) => (each === 'requester' ? about.requester : about.involved[each]));
         const asked = idsOf(staffing.people);
         const named = [...asked, ...staffing.people.flatMap(({ delegates }) => idsOf(delegates))];
 
-        expect(named.filter((id) => barred.includes(id))).toEqual([]);
+        expect(named.filter((id) => ineligible.includes(id))).toEqual([]);
         expect(new Set(asked).size).toBe(asked.length);
         for (const { delegates } of staffing.people) {
           expect(idsOf(delegates).filter((id) => asked.includes(id))).toEqual([]);

@@ -204,7 +204,7 @@ describe('the moderator', () => {
     [
       'are excluded from breaking a tie',
       { tie: 'moderator' },
-      { barred: [{ id: DEV, because: 'assignee' }] },
+      { ineligible: [{ id: DEV, because: 'assignee' }] },
       [voteFor(ADA, 0), voteFor(BEN, 1)],
     ],
   ])('causes a deadlock if they %s', (_why, more, found, votes) => {

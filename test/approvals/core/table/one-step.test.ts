@@ -5,7 +5,7 @@ import { noteObjection } from '../../../../src/approvals/core/deadlines/silence'
 import { hasTooFewWithout } from '../../../../src/approvals/core/editors/editor-seats';
 import { excludedDeciders } from '../../../../src/approvals/core/steps/eligibility';
 import { mayAskInstead } from '../../../../src/approvals/core/whom-to-ask/instead';
-import { peopleToSpare } from '../../../../src/approvals/core/whom-to-ask/spared-people';
+import { reserveCandidates } from '../../../../src/approvals/core/whom-to-ask/reserve';
 import { ADA, ANY, BEN, deadline, OLGA, RITA } from '../../../support/builders';
 import { ADMIN, asker, resubmission } from '../../../support/commands';
 import { START } from '../../../support/fake-ports';
@@ -21,10 +21,10 @@ describe('for exclusions, a table’s rows count as one step', () => {
     expect(story.decide(ADA, 'approve', 0).decide(ADA, 'approve', 1).approval().status).toBe('approved');
   });
 
-  it('spares no one for having approved another row', () => {
+  it('puts no one in reserve for having approved another row', () => {
     const story = purchase([budget({ quorum: ANY, exclude: ['requester'] }, SHARED)], BOTH).decide(ADA, 'approve', 0);
 
-    expect(peopleToSpare({ ...story.approval(), authors: [] }, 1)).toEqual([]);
+    expect(reserveCandidates({ ...story.approval(), authors: [] }, 1)).toEqual([]);
   });
 
   it('keeps a later step’s decider out of a row that was added after it', () => {

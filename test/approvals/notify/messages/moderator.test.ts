@@ -78,7 +78,7 @@ it('says in a channel that all votes are in, and that the moderator is next', ()
 describe('a moderator who can’t decide', () => {
   const voters = [ADA, BEN, CLEO];
   const own = offsite({ moderator: RITA }, { exclude: ['requester'] });
-  const lookup = staffing(voters, { barred: [{ id: RITA, because: 'requester' }] });
+  const lookup = staffing(voters, { ineligible: [{ id: RITA, because: 'requester' }] });
   const { next: ownTie } = played(own, lookup, ...TIED, decision(CLEO, 'abstain'));
 
   it('reads why they can’t break the tie in their own request, and who can', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { DAY_MS } from '../../../../src/base/shared/durations';
-import { WORKSPACE_GONE } from '../../../../src/messaging/core/stranded';
+import { WORKSPACE_GONE } from '../../../../src/messaging/core/cut-off';
 import { wordsOf } from '../../../support/slack-reading';
 import { accepted, RELEASES, step, TEAM } from '../../../support/story';
 import type { Trial } from '../trial';

@@ -5,8 +5,8 @@ import type { Quorum, StepDefinition } from '../../../../src/approvals/core/defi
 import { directDefinition } from '../../../../src/approvals/core/direct';
 import { askLater } from '../../../../src/approvals/core/steps/round';
 import { currentApprovers, LOOKUP_DUE } from '../../../../src/approvals/core/steps/steps';
-import { followSparedPeople } from '../../../../src/approvals/core/whom-to-ask/follow-spared';
-import { aboutToBeSpared, peopleToSpare } from '../../../../src/approvals/core/whom-to-ask/spared-people';
+import { followReserve } from '../../../../src/approvals/core/whom-to-ask/follow-reserve';
+import { aboutToJoinReserve, reserveCandidates } from '../../../../src/approvals/core/whom-to-ask/reserve';
 import { type AccountId, type PersonId, toFormerId } from '../../../../src/base/shared/brand';
 import { NEVER } from '../../../../src/base/time/instant';
 import {
@@ -27,7 +27,7 @@ import { ADMIN, addition, asker, delegate, inactive, inStep, staffing, withdrawa
 import { START } from '../../../support/fake-ports';
 import { type Replay, replayed, startedApproval } from '../../../support/running-approvals';
 
-/** `spared-delegates.test.ts` has the limits of the rule, such as colleagues who abstain or lack access. */
+/** `delegates-in-reserve.test.ts` has the limits of the rule, such as colleagues who abstain or lack access. */
 
 const TWO: Quorum = { type: 'number', pass: 2 };
 const PAIR = [BEN, CLEO];
@@ -122,10 +122,12 @@ it('asks the author in a step that allows the requester, although a later one do
 it('asks the author if the only colleague holds a seat in which she may not decide', () => {
   const { next } = startedApproval([review(PAIR)]);
   const [step] = replayed({ next, events: [] }, [staffing(PAIR)]).next.steps;
-  const approvers = step.approvers.map((seat) => (seat.id === CLEO ? { ...seat, barred: 'assignee' as const } : seat));
+  const approvers = step.approvers.map((seat) =>
+    seat.id === CLEO ? { ...seat, ineligible: 'assignee' as const } : seat,
+  );
 
-  expect(aboutToBeSpared({ ...next, authors: [BEN], steps: [step] }, 0)).toEqual([BEN]);
-  expect(aboutToBeSpared({ ...next, authors: [BEN], steps: [{ ...step, approvers }] }, 0)).toEqual([]);
+  expect(aboutToJoinReserve({ ...next, authors: [BEN], steps: [step] }, 0)).toEqual([BEN]);
+  expect(aboutToJoinReserve({ ...next, authors: [BEN], steps: [{ ...step, approvers }] }, 0)).toEqual([]);
 });
 
 it('records no erased account as an author', () => {
@@ -186,17 +188,17 @@ describe('a person who has approved another step', () => {
     expect(askedIn(play([review([CLEO]), review(PAIR)], ...first, SECOND), 1)).toEqual([CLEO]);
   });
 
-  it('is spared only in the other steps', () => {
+  it('is in reserve only in the other steps', () => {
     const { next } = play([review(PAIR, { quorum: TWO }), review(PAIR)], staffing(PAIR), decision(BEN));
 
-    expect([peopleToSpare(next, 0), peopleToSpare(next, 1)]).toEqual([[], [BEN]]);
+    expect([reserveCandidates(next, 0), reserveCandidates(next, 1)]).toEqual([[], [BEN]]);
   });
 
   it('has his seat back in a step that waits again, once his approval is gone', () => {
     const before = play(inOrder, staffing(PAIR), decision(BEN), SECOND).next;
     const after = { ...before, steps: before.steps.map((step) => askLater(step, START)) };
 
-    const [, second] = followSparedPeople(before, after).steps;
+    const [, second] = followReserve(before, after).steps;
 
     expect([currentApprovers(second).map(({ id }) => id), second.excluded]).toEqual([PAIR, []]);
   });

@@ -42,7 +42,7 @@ const wasGivenSeat = (observed: Observed, { step, poll }: Applied, who: string):
   standingFor(observed, who, poll.at).length > 1 ||
   observed.plan.steps[step]?.deadline?.escalate.some(({ to }) => to === who) === true;
 
-/** Undefined if the step spares no one. Quorums that name people are left to the model. */
+/** Undefined if the step has no reserve. Quorums that name people are left to the model. */
 function approvalsNeededIn({ exclude, vote, quorum }: PlannedStep): number | undefined {
   if (!exclude.includes('requester') || vote !== undefined || quorum.fail !== undefined) return undefined;
   if (quorum.type === 'any') return 1;
@@ -58,13 +58,13 @@ function couldColleaguesPass(observed: Observed, decision: Applied): boolean {
       id !== approver &&
       kind === 'approve' &&
       !wasGivenSeat(observed, decision, id) &&
-      !mayBeSpared(observed, decision, id) &&
+      !mayBeInReserve(observed, decision, id) &&
       wasAlwaysAtWork(observed, id, poll.at),
   );
   return needed !== undefined && colleagues.length >= needed;
 }
 
-const mayBeSpared = (observed: Observed, { step, poll }: Applied, who: string): boolean =>
+const mayBeInReserve = (observed: Observed, { step, poll }: Applied, who: string): boolean =>
   who === (observed.plan.place.kind === 'page' ? PAGE_OWNER : REPORTER) ||
   hasWritten(observed, who, poll.at) ||
   observed.applied.some((other) => other.by === who && other.step !== step);

@@ -22,8 +22,8 @@ const withSteps =
 const WITH_REPORTER = ['ada', 'ben', 'cleo'];
 const OTHERS = ['ben', 'cleo'];
 
-/** An approval without authors on record spares neither them nor the approvers of its other steps. */
-const sparesNoOne = { calls: forgetting('"authors":[', '"forgotten":[') };
+/** An approval without authors on record puts neither them nor the approvers of its other steps in reserve. */
+const hasNoReserve = { calls: forgetting('"authors":[', '"forgotten":[') };
 
 testDefects([
   {
@@ -31,13 +31,13 @@ testDefects([
     often: [start, approveInARow],
     replan: withSteps(anyOf('first', WITH_REPORTER)),
     sign: /Entitled: .* as an author, although colleagues could/,
-    change: sparesNoOne,
+    change: hasNoReserve,
   },
   {
     name: 'lets one person pass two steps in place of a colleague',
     often: [start, approveInARow],
     replan: withSteps(anyOf('first', OTHERS), anyOf('second', OTHERS)),
     sign: /Entitled: .* after another step, although colleagues could/,
-    change: sparesNoOne,
+    change: hasNoReserve,
   },
 ]);

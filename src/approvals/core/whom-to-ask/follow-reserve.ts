@@ -1,13 +1,13 @@
 import type { PersonId } from '../../../base/shared/brand';
 import type { Approval, Approver, Step } from '../model';
 import { LOOKUP_DUE } from '../steps/steps';
-import { aboutToBeSpared, peopleToSpare, sparedIn } from './spared-people';
+import { aboutToJoinReserve, reserveCandidates, reserveOf } from './reserve';
 
 /**
- * Runs after every command, because a decision, an undo, or a new reporter changes whom the other steps spare. Only a
+ * Runs after every command, because a decision, an undo, or a new reporter changes the other steps' reserves. Only a
  * lookup knows whether the colleagues can answer, so an open step gets one at once.
  */
-export function followSparedPeople(before: Approval, after: Approval): Approval {
+export function followReserve(before: Approval, after: Approval): Approval {
   if (after.status !== 'pending') return after;
   const steps = after.steps.map((step, index): Step => {
     if (step.status === 'waiting') return withPeopleBack(step, freedIn(before, after, index));
@@ -17,19 +17,19 @@ export function followSparedPeople(before: Approval, after: Approval): Approval 
 }
 
 function mayAskOthers(before: Approval, after: Approval, index: number): boolean {
-  if (addedTo(aboutToBeSpared(before, index), aboutToBeSpared(after, index)).length > 0) return true;
+  if (addedTo(aboutToJoinReserve(before, index), aboutToJoinReserve(after, index)).length > 0) return true;
   // If the colleague for whom Ben was left out approves another step too, both are asked.
-  const hasOthersToSpare = peopleToSpare(before, index).join() !== peopleToSpare(after, index).join();
-  return hasOthersToSpare && sparedAt(before, index).length > 0;
+  const hasOtherCandidates = reserveCandidates(before, index).join() !== reserveCandidates(after, index).join();
+  return hasOtherCandidates && reserveAt(before, index).length > 0;
 }
 
-/** The people whom the step has spared, and has no reason to spare any more. */
+/** The people in the step's reserve who no longer belong there. */
 const freedIn = (before: Approval, after: Approval, index: number): readonly PersonId[] =>
-  addedTo(peopleToSpare(after, index), sparedAt(before, index));
+  addedTo(reserveCandidates(after, index), reserveAt(before, index));
 
-function sparedAt(approval: Approval, index: number): readonly PersonId[] {
+function reserveAt(approval: Approval, index: number): readonly PersonId[] {
   const step = approval.steps[index];
-  return step === undefined ? [] : sparedIn(approval, index, step);
+  return step === undefined ? [] : reserveOf(approval, index, step);
 }
 
 const addedTo = (former: readonly PersonId[], current: readonly PersonId[]): readonly PersonId[] =>

@@ -35,7 +35,7 @@ export function isCutOff(row: Notification, isGone: (team: SlackTeamId) => boole
 export const mayHaveEmailCopy = (row: Notification): boolean => row.route === 'both' || readsFromOutside(row);
 
 /** Starts a cut-off row over, so that delivery looks for its reader again. */
-export function markStranded(row: Notification, at: Instant): Notification {
+export function markCutOff(row: Notification, at: Instant): Notification {
   const { slack, list, listedIn, waitsFor: _, waitingSince: __, goesAlone: ___, listTries: ____, ...rest } = row;
   if (slack?.user === undefined) return row;
   const unsent: Notification = {
@@ -57,7 +57,7 @@ export function markStranded(row: Notification, at: Instant): Notification {
  * Makes the old message the row's own again, so that it works and is updated once its workspace is back. With `sent`,
  * no new message was needed after all.
  */
-export function restoreStranded({ stranded, ...row }: Notification, status: 'sent' | 'fallen-back'): Notification {
+export function restoreOldMessage({ stranded, ...row }: Notification, status: 'sent' | 'fallen-back'): Notification {
   if (stranded === undefined) return row;
   const { slack, list, listedIn, shown } = stranded;
   const progress = status === 'sent' ? { status } : { status, reason: WORKSPACE_GONE };
@@ -65,15 +65,15 @@ export function restoreStranded({ stranded, ...row }: Notification, status: 'sen
 }
 
 /** Whether the old message went to this very user, whose workspace is then back. */
-export const isStrandedWith = ({ stranded }: Notification, { team, user }: SlackPair): boolean =>
+export const hasOldMessageTo = ({ stranded }: Notification, { team, user }: SlackPair): boolean =>
   stranded?.slack.team === team && stranded.slack.user === user;
 
 /** A row has only one message in Slack. Once that is in another workspace, the old one counts as lost. */
-export function abandonStranded({ stranded, ...row }: Notification): Notification {
+export function dropOldMessage({ stranded, ...row }: Notification): Notification {
   const posted = stranded?.slack.posted;
   return posted === undefined ? row : { ...row, lost: [...(row.lost ?? []), posted] };
 }
 
 /** Whether no other route has reached the reader, so that only the return of their workspace can help. */
-export const isLeftStranded = ({ stranded, progress }: Notification): boolean =>
+export const hasOnlyOldMessage = ({ stranded, progress }: Notification): boolean =>
   stranded !== undefined && progress.status === 'dead';

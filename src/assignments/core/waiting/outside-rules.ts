@@ -12,32 +12,33 @@ import { type AssignmentTransition, emit, recheckHolder, set, setAttention } fro
 import { watchAbsentHolder } from './absent-holder';
 
 /**
- * Work that arrived with an assignee is "stranded": no rule was applied, so it has no pool and no lead. A rule "adopts"
- * it only once there is something to watch, such as an SLA, because that costs a write to Jira. It also adopts work
- * whose assignee a person has removed, so that a lead hears of it.
+ * Work that arrived with an assignee is outside the rules: none was applied, so it has no pool and no lead. A rule
+ * "adopts" it only once there is something to watch, such as an SLA, because that costs a write to Jira. It also adopts
+ * work whose assignee a person has removed, so that a lead hears of it.
  */
 
 type Facts = { readonly rules?: RulesInForce; readonly isLicensed: boolean; readonly item?: ItemFacts };
 
 /** Whether no rule was applied to open work that arrived while routing was on. Older work is routed only on request. */
-const isOutsideRules = ({ routing, search, closed, item }: Assignment, since: number): boolean =>
+const hasNoRule = ({ routing, search, closed, item }: Assignment, since: number): boolean =>
   (routing ?? search ?? closed) === undefined && item.createdAt >= since;
 
 export const isHeldOutsideRules = (assignment: Assignment, since: number): boolean =>
-  assignment.holder !== undefined && isOutsideRules(assignment, since);
+  assignment.holder !== undefined && hasNoRule(assignment, since);
 
 /** Whether the work item was held outside the rules until a person removed its assignee in Jira. */
 export function isEmptiedOutsideRules(assignment: Assignment, since: number): boolean {
   const { holder, released } = assignment;
-  return holder === undefined && isFollowedRemoval(released) && isOutsideRules(assignment, since);
+  return holder === undefined && isFollowedRemoval(released) && hasNoRule(assignment, since);
 }
 
-export const isStranded = (assignment: Assignment, since: number): boolean =>
+export const isOutsideRules = (assignment: Assignment, since: number): boolean =>
   isHeldOutsideRules(assignment, since) || isEmptiedOutsideRules(assignment, since);
 
-/** The rule whose pool would take over stranded work. Undefined unless the work item was just read. */
+/** The rule whose pool would take over such work. Undefined unless the work item was just read. */
 export function standbyRuleOf(assignment: Assignment, { rules, isLicensed, item }: Facts): Match | undefined {
-  if (!rules || !item || !isLicensed || assignment.postponed || !isStranded(assignment, rules.since)) return undefined;
+  if (!rules || !item || !isLicensed || assignment.postponed || !isOutsideRules(assignment, rules.since))
+    return undefined;
   // A "not yet" rule has no lead, so emptied work goes to the lead of the rule that would apply after the wait.
   const ruleAfterWait = assignment.holder === undefined ? rules.switched.notYet(item)?.next : undefined;
   const match = rules.switched.match(item) ?? ruleAfterWait;
@@ -86,10 +87,14 @@ export function homeRuleOf(transition: AssignmentTransition, { rules, item }: Fa
 const setsDueTime = ({ rule }: Match, assignment: Assignment): boolean =>
   rule.strategy === 'on-call' || (rule.startMinutes !== undefined && !hasBegun(assignment));
 
-/** Adopts stranded work if it needs watching. Otherwise, only stores its facts, to recognize the next change. */
-export function adoptStranded(transition: AssignmentTransition, facts: Facts, roster: Roster): AssignmentTransition {
+/** Adopts such work if it needs watching. Otherwise, only stores its facts, to recognize the next change. */
+export function adoptOutsideRules(
+  transition: AssignmentTransition,
+  facts: Facts,
+  roster: Roster,
+): AssignmentTransition {
   const { rules, item } = facts;
-  if (!rules || transition.next.postponed || !isStranded(transition.next, rules.since)) return transition;
+  if (!rules || transition.next.postponed || !isOutsideRules(transition.next, rules.since)) return transition;
   if (transition.next.holder === undefined) return adoptEmptied(transition, { ...facts, rules }, roster);
   const match = standbyRuleOf(transition.next, facts);
   if (match === undefined) return markMatched(transition, { rules, item, match });
@@ -142,7 +147,7 @@ const ANY_CREATION_TIME = 0;
 type AdoptingRule = Match & { readonly table: number; readonly isFormer?: boolean };
 
 /**
- * Applies the rule to stranded work if the holder has left, has an absence of a day or more, or has a time to start or
+ * Applies the rule to such work if the holder has left, has an absence of a day or more, or has a time to start or
  * an SLA ahead, or if it is only the work's former rule (see `homeRuleOf`).
  */
 export function adoptUnderRule(

@@ -31,7 +31,7 @@ export function authorsOfRequest(setup: Setup, memory: Memory): Person[][] {
  * Takes away the seats of those who are left out now, and gives the others theirs back. That can fail a step, if
  * everyone else has rejected.
  */
-export function followSpared(
+export function followReserve(
   setup: Setup,
   memory: Memory,
   approval: Approval,
@@ -41,17 +41,17 @@ export function followSpared(
   const [defined, step] = [definedIn(setup, approval, index), at(approval.steps, index)];
   const isRunning = step.status === 'open' || (step.status === 'rejected' && former !== 'rejected');
   if (!isRunning && step.status !== 'waiting') return;
-  const isBack = ({ who }: Seat) => step.spared?.includes(who) && !step.seats.some((seat) => seat.who === who);
+  const isBack = ({ who }: Seat) => step.reserve?.includes(who) && !step.seats.some((seat) => seat.who === who);
   const seats = [...step.seats, ...definedSeats(defined, memory, step).filter(isBack)];
   const ranks = isRunning ? ranksOf(setup, approval, index) : [];
   // Those who are asked if no one is left are there so that the author never decides alone.
   const authors = step.hasInstead && ranks.length > 0 ? [approval.reporter, ...approval.authors.flat()] : [];
-  const spared = ranks
+  const reserve = ranks
     .map((_, count) => ranks.slice(0, count + 1).flat())
     .findLast((people) => canColleaguesPass(defined, memory, withoutSeatsOf(seats, people), people));
-  const leftOut = [...(spared ?? []), ...authors];
+  const leftOut = [...(reserve ?? []), ...authors];
   step.seats = withoutSeatsOf(seats, leftOut);
-  step.spared = leftOut.length > 0 ? [...new Set(leftOut)].sort() : undefined;
+  step.reserve = leftOut.length > 0 ? [...new Set(leftOut)].sort() : undefined;
 }
 
 /** A decision stands, and so does a seat that a person has given. */
@@ -94,14 +94,19 @@ const rulesIn = (rule: Rule): Rule[] =>
 const takesFixedNumber = (rule: Rule): boolean => (typeof rule === 'object' ? !('percent' in rule) : rule === 'any');
 
 /** No one is asked just to overrule a colleague. But a rejection is no reason to wait for another who is away. */
-function canColleaguesPass(defined: Defined, memory: Memory, seats: Step['seats'], spared: readonly Person[]): boolean {
+function canColleaguesPass(
+  defined: Defined,
+  memory: Memory,
+  seats: Step['seats'],
+  reserve: readonly Person[],
+): boolean {
   const counts = ({ who, answer, isGiven }: Seat): boolean => {
     if (answer === undefined) return hasSay(defined, who) && !isGone(memory, who);
-    return answer.kind === 'reject' ? !spared.includes(who) || isGiven === true : answer.kind !== 'abstain';
+    return answer.kind === 'reject' ? !reserve.includes(who) || isGiven === true : answer.kind !== 'abstain';
   };
   const colleagues = seats.filter((seat) => seat.kind === 'own' && counts(seat));
   const canTomStandIn =
-    !spared.includes('tom') &&
+    !reserve.includes('tom') &&
     !defined.excluded.includes('tom') &&
     !seats.some(({ who, answer }) => who === 'tom' || answer?.by === 'tom');
   const isBenOut = memory.ben === 'away' || (memory.ben === 'delegate' && !canTomStandIn);

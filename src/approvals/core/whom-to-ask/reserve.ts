@@ -10,12 +10,12 @@ import { isSameDefinedStep } from '../table/rows';
 import { type ApprovalWithAbsences, canAnyoneActFor, runningDelegatesOf } from './inability';
 
 /**
- * No one should approve what they wrote, or pass two steps, if a colleague can decide instead. So a step "spares" such
- * people: it doesn't ask them while the others are enough, and can answer. That makes no step wait, and never takes a veto
+ * No one should approve what they wrote, or pass two steps, if a colleague can decide instead. So a step holds such
+ * people in reserve: it doesn't ask them while the others are enough, and can answer. That makes no step wait, and never takes a veto
  * away. They are listed as `excluded`, but may still be given a seat.
  *
- * A step that excludes the requester spares the subject's authors, and everyone who has approved another step. Any other
- * step, and an approval without `authors`, spares only those who have approved another step as delegates.
+ * A step that excludes the requester does so with the subject's authors, and everyone who has approved another step.
+ * Any other step, and an approval without `authors`, does so only with those who have approved another step as delegates.
  */
 
 /** People whom a step leaves out all together, or not at all. */
@@ -25,13 +25,13 @@ type Rank = readonly ExcludedPerson[];
  * The people whom the step would rather not ask, beginning with those who have most at stake. If it can't do without them
  * all, it asks the last ranks. So if Ben wrote the page, and Cleo only created it, Cleo decides.
  */
-export function ranksToSpare(approval: Approval, index: number): readonly Rank[] {
+export function reserveRanks(approval: Approval, index: number): readonly Rank[] {
   const step = approval.steps[index];
   return step === undefined || givesEveryoneVeto(step) ? [] : ranksIn(approval, step);
 }
 
 /** The subject's authors, if the step would rather not ask them, whatever its quorum. */
-export function authorsToSpare(approval: Approval, index: number): Rank {
+export function authorsForReserve(approval: Approval, index: number): Rank {
   const step = approval.steps[index];
   const ranked = step === undefined ? [] : ranksIn(approval, step).flat();
   return ranked.filter(({ because }) => isAuthorship(because));
@@ -67,32 +67,32 @@ const consentsOutside = ({ steps }: Approval, step: Step): readonly Approver[] =
     .filter((other) => !isSameDefinedStep(step, other))
     .flatMap((other) => other.approvers.filter(({ decision }) => decision && isConsent(other, decision)));
 
-/** Everyone in `ranksToSpare`. */
-export const peopleToSpare = (approval: Approval, index: number): readonly PersonId[] =>
-  ranksToSpare(approval, index).flatMap((rank) => rank.map(({ id }) => id));
+/** Everyone in `reserveRanks`. */
+export const reserveCandidates = (approval: Approval, index: number): readonly PersonId[] =>
+  reserveRanks(approval, index).flatMap((rank) => rank.map(({ id }) => id));
 
-/** Moves the spared people of a lookup's result to its excluded ones. */
-export function withoutSparedPeople(
+/** Moves the people in reserve from a lookup's result to its excluded ones. */
+export function withoutReserve(
   approval: Approval,
   { index, step }: { readonly index: number; readonly step: OpenStep },
   found: Staffing,
   at: Instant,
 ): Staffing {
-  const ranks = ranksToSpare(approval, index);
+  const ranks = reserveRanks(approval, index);
   if (ranks.flat().length === 0) return found;
   const merged = { ...step, approvers: mergeApprovers(step, found, at), staffedAt: at };
-  const spared = dispensableIn({ sharing: approval.sharing, away: found.away }, merged, ranks);
+  const reserve = dispensableIn({ sharing: approval.sharing, away: found.away }, merged, ranks);
   return {
     ...found,
-    people: withoutPeople(found.people, spared),
-    excluded: [...found.excluded, ...spared],
+    people: withoutPeople(found.people, reserve),
+    excluded: [...found.excluded, ...reserve],
   };
 }
 
-/** The people who are still asked, but whom the step's next lookup is going to spare, as far as the record can tell. */
-export function aboutToBeSpared(approval: Approval, index: number): readonly PersonId[] {
+/** The people who are still asked, but whom the step's next lookup will put in reserve, as far as the record can tell. */
+export function aboutToJoinReserve(approval: Approval, index: number): readonly PersonId[] {
   const step = approval.steps[index];
-  const ranks = ranksToSpare(approval, index);
+  const ranks = reserveRanks(approval, index);
   if (step?.status !== 'open' || ranks.flat().length === 0) return [];
   return dispensableIn(approval, step, ranks).map(({ id }) => id);
 }
@@ -103,12 +103,12 @@ function dispensableIn(approval: ApprovalWithAbsences, step: OpenStep, ranks: re
   for (let count = ranks.length; count > 0; count -= 1) {
     const ranked = ranks.slice(0, count).flat();
     // A person in several ranks gets the reason of the first.
-    const spared = asked.flatMap((person) => ranked.find(({ id }) => id === person) ?? []);
+    const reserve = asked.flatMap((person) => ranked.find(({ id }) => id === person) ?? []);
     // If Ben and Cleo both had to be asked, her rejection doesn't make her a colleague who can take his place.
     const isPeersRejection = ({ id, added, decision }: Approver): boolean =>
       decision?.kind === 'reject' && !added && ranked.some((person) => person.id === id);
-    const others = withoutPeople(step.approvers, spared).filter((seat) => !isPeersRejection(seat));
-    if (canDoWith(approval, { ...step, approvers: others })) return spared;
+    const others = withoutPeople(step.approvers, reserve).filter((seat) => !isPeersRejection(seat));
+    if (canDoWith(approval, { ...step, approvers: others })) return reserve;
   }
   return [];
 }
@@ -135,28 +135,30 @@ function canDoWith(approval: ApprovalWithAbsences, step: OpenStep): boolean {
       step.quorum,
       seats.map(({ id }) => id),
     );
-  // A colleague who has rejected still counts, or a spared person would be asked just to overrule them.
-  const colleagues = seatsIn(step.approvers).filter(({ barred, decision }) => !barred && decision?.kind !== 'abstain');
+  // A colleague who has rejected still counts, or a person in reserve would be asked just to overrule them.
+  const colleagues = seatsIn(step.approvers).filter(
+    ({ ineligible, decision }) => !ineligible && decision?.kind !== 'abstain',
+  );
   const unable = colleagues.filter(({ id, decision }) => !decision && !canAnyoneActFor(approval, step, id));
   if (unable.length === 0) return suffice(colleagues);
   return suffice(colleagues.filter((seat) => !unable.includes(seat) && seat.decision?.kind !== 'reject'));
 }
 
-/** Whether the others have ceased to be enough, so that the next lookup asks the spared people after all. */
-export function needsSparedPeople(approval: Approval, index: number, step: OpenStep): boolean {
+/** Whether the others have ceased to be enough, so that the next lookup asks the reserve after all. */
+export function needsReserve(approval: Approval, index: number, step: OpenStep): boolean {
   // An author whose place the people of `instead` have taken stays out, even if those are away or abstain.
   const replaced = hasInsteadSeats(step) ? step.excluded.filter(({ because }) => isAuthorship(because)) : [];
-  const spared = sparedIn(approval, index, step).filter((person) => !replaced.some(({ id }) => id === person));
-  return spared.length > 0 && !canDoWith(approval, step);
+  const reserve = reserveOf(approval, index, step).filter((person) => !replaced.some(({ id }) => id === person));
+  return reserve.length > 0 && !canDoWith(approval, step);
 }
 
-/** The people who are listed as `excluded` only because the step spares them. */
-export function sparedIn(approval: Approval, index: number, { excluded }: Step): readonly PersonId[] {
-  const isOnlySpared = ({ id, because }: ExcludedPerson): boolean =>
+/** The people who are listed as `excluded` only because they are in reserve. */
+export function reserveOf(approval: Approval, index: number, { excluded }: Step): readonly PersonId[] {
+  const isOnlyInReserve = ({ id, because }: ExcludedPerson): boolean =>
     because === 'earlier-deciders'
-      ? peopleToSpare(approval, index).includes(id) && !excludedDeciders(approval, index).has(id)
+      ? reserveCandidates(approval, index).includes(id) && !excludedDeciders(approval, index).has(id)
       : isAuthorship(because);
-  return excluded.filter(isOnlySpared).map(({ id }) => id);
+  return excluded.filter(isOnlyInReserve).map(({ id }) => id);
 }
 
 export const isAuthorship = (because: ExcludedPerson['because'] | undefined): boolean =>
