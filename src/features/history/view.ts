@@ -1,13 +1,13 @@
 import { POST_FAILED } from '../../base/runtime/judge';
 import { asSentTo } from '../../clients/slack/remedies';
 import { isLeftToChannel } from '../../messaging/core/arrival';
+import { WORKSPACE_GONE } from '../../messaging/core/cut-off';
 import { isSlackCode, quoteRefusal } from '../../messaging/core/explanation';
 import { detailsOf } from '../../messaging/core/failures/failure';
 import { arrivalStatusOf, isChannelNotice, isShownInSlack, type Notification } from '../../messaging/core/model';
 import { startsWithEmail } from '../../messaging/core/next-action';
 import { isSlackFailure } from '../../messaging/core/replay';
 import { mayLackAccess } from '../../messaging/core/stored-access';
-import { WORKSPACE_GONE } from '../../messaging/core/stranded';
 import { waitsForService } from '../../messaging/core/waiting';
 import type { NotificationDetails } from '../../messaging/delivery/describe';
 import type { NoticeView, NotificationView } from './contract';
