@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import type { Clock } from '../../base/ports';
 import { isTimeUp } from '../../base/runtime/time-left';
 import { type Answer, answered, refusedFor } from '../../base/shared/answer';
+import { unlessTransient } from '../../base/shared/errors';
 import { lazily } from '../../base/shared/lazily';
 import { isSameName } from '../../base/shared/names';
 import { inParallelUpTo } from '../../base/shared/parallel';
@@ -27,7 +28,7 @@ import type { Schedules } from '../store/schedules';
 import { findNewChannelWarnings } from './channel-notes';
 import type { SettingsCaller } from './deps';
 import { MAX_CONCURRENT, POOL, POSITION_TEXTS, SCHEDULE, SHIFTS, switchShape } from './site-file';
-import { refreshUnlessDown, type TableCalls } from './tables';
+import type { TableCalls } from './tables';
 
 /** Exports and imports routing rules. `site-file.ts` explains the terms. */
 
@@ -143,7 +144,7 @@ async function exportTables({
 
   return inParallelUpTo(MAX_CONCURRENT, saved, async ({ space, table, definitions }) => {
     const referable = { pool: listed, status: await fetchStatuses(space, table), definition: definitions };
-    const renamed = isTimeUp(clock) ? undefined : await refreshUnlessDown(tables, space);
+    const renamed = isTimeUp(clock) ? undefined : await unlessTransient(tables.refreshValues(space));
     const tableWithNames = translate({ ...table, rules: renamed ?? table.rules }, (kind, key) =>
       referable[kind].filter((each) => each.id === key).map(({ name }) => name),
     );

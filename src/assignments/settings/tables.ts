@@ -19,7 +19,7 @@ import type { StoredSpace } from '../definition/space-row';
 import { proposeStatusMap } from '../definition/status-proposal';
 import type { TableVersion } from '../definition/tables';
 import { MAX_RULES } from '../schema/limits';
-import type { RoutedSpace, RoutingRule, RoutingWarning, TableDraft } from '../schema/table-schema';
+import type { RoutingWarning, TableDraft } from '../schema/table-schema';
 import { runBackTest } from './back-test';
 import { findNewChannelWarnings } from './channel-notes';
 import type {
@@ -127,20 +127,13 @@ export function createTableAccess(deps: SettingsDeps) {
     const proposedStatusMap = proposeStatusMap(project, statuses);
     if (shown === 0) return answered({ space, statuses, proposedStatusMap, table: { rules: [], statusMap: {} } });
     const saved = await tables.loadVersion(id, shown);
-    const renamed = stored && shown === stored.tableVersion ? await refreshUnlessDown(tables, stored) : undefined;
+    const renamed =
+      stored && shown === stored.tableVersion ? await unlessTransient(tables.refreshValues(stored)) : undefined;
     const table = { ...saved.table, rules: renamed ?? saved.table.rules };
     return answered({ space, statuses, proposedStatusMap, table, saved: toVersionView(saved) });
   }
 
   return { asSpaceAdmin, checkTable, loadView };
-}
-
-/** Returns the rules with the present names of their list values, or undefined if Jira doesn't respond. */
-export async function refreshUnlessDown(
-  tables: SettingsDeps['tables'],
-  space: RoutedSpace,
-): Promise<readonly RoutingRule[] | undefined> {
-  return await unlessTransient(tables.refreshValues(space));
 }
 
 /** The calls for the editor of a space's routing rules. */

@@ -2,7 +2,7 @@ import type { EntityPage, EntityQuery, Store } from '../../base/ports';
 import { queryPages } from '../../base/runtime/paging';
 import type { Codec, StoredRecord } from '../../base/runtime/record';
 import type { AccountId, Instant } from '../../base/shared/brand';
-import { UnreadableError } from '../../base/shared/errors';
+import { skipUnreadable } from '../../base/shared/errors';
 import { withoutNewer } from '../../base/shared/newer-rows';
 import { asRecord, readOrThrow } from '../../base/shared/parse';
 import { NEVER } from '../../base/time/instant';
@@ -86,14 +86,8 @@ export const assignmentCodec: Codec<Assignment, AssignmentEvent, ClickCommand> =
 };
 
 /** Skips an unreadable record, so that it fails in its own relay and doesn't fail the whole task. */
-export function parseIfReadable(value: unknown): readonly StoredAssignment[] {
-  try {
-    return [assignmentCodec.parse(value)];
-  } catch (error) {
-    if (error instanceof UnreadableError) return [];
-    throw error;
-  }
-}
+export const parseIfReadable = (value: unknown): readonly StoredAssignment[] =>
+  skipUnreadable(() => assignmentCodec.parse(value));
 
 /** When the router must next process the record. Pending clicks come before every deadline. */
 export const nextLookAt = ({

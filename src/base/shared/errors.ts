@@ -134,6 +134,26 @@ export async function unlessTransient<T>(call: Promise<T>): Promise<T | undefine
 export const unlessRefusedOrTransient = <T>(call: Promise<T>): Promise<T | undefined> =>
   unlessRefused(unlessTransient(call));
 
+/** Returns undefined if the remote service refuses the call, or gives an answer that Baton can't read. */
+export async function unlessRefusedOrUnreadable<T>(read: Promise<T>): Promise<T | undefined> {
+  try {
+    return await read;
+  } catch (error) {
+    if (error instanceof PermanentError || error instanceof UnreadableError) return undefined;
+    throw error;
+  }
+}
+
+/** Returns the parsed row in a list, or an empty list if it is unreadable. For `flatMap`. */
+export function skipUnreadable<T>(parse: () => T): readonly T[] {
+  try {
+    return [parse()];
+  } catch (error) {
+    if (error instanceof UnreadableError) return [];
+    throw error;
+  }
+}
+
 /** Confluence is optional: the site doesn't have it, or no admin has connected Baton to it. */
 export class NotConnectedError extends PermanentError {
   constructor() {

@@ -40,10 +40,6 @@ export function createOwnLinkCalls({ people, connections }: Deps) {
     return answered({ slackConnected, link: { user, workspace, trust, since } });
   }
 
-  async function tryFetchMember(pair: SlackPair): Promise<SlackMember | undefined> {
-    return await unlessTransient(people.fetchMember(pair));
-  }
-
   return {
     'link/get': call({
       access: 'user',
@@ -62,7 +58,7 @@ export function createOwnLinkCalls({ people, connections }: Deps) {
         const found = await people.codes.peek(accountId, code);
         if (!found.ok) return refused(codeProblem(found.error), 'code');
         const [member, workspaceNames, profiles] = await Promise.all([
-          tryFetchMember(found.value),
+          unlessTransient(people.fetchMember(found.value)),
           people.workspaceNames(),
           people.profiles.fetchByIds([accountId]),
         ]);

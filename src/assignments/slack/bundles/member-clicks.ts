@@ -1,7 +1,7 @@
 import type { Ports } from '../../../base/ports';
 import { hasSubmissions } from '../../../base/runtime/stored-clicks';
 import { clickedIn, type Submission } from '../../../base/runtime/submission';
-import { describeError, UnreadableError } from '../../../base/shared/errors';
+import { describeError, skipUnreadable } from '../../../base/shared/errors';
 import { inParallelUpTo, inSequence } from '../../../base/shared/parallel';
 import { err, ok } from '../../../base/shared/result';
 import type { LateAnswers } from '../../../messaging/bridge/clicks/late-answers';
@@ -134,14 +134,7 @@ export function createMemberClicks(deps: MemberClickDeps) {
   }
 
   /** One unreadable bundle must not stop the router. Its own relay reports it. */
-  function parseIfReadable(value: unknown): StoredBundle[] {
-    try {
-      return [records.parse(value)];
-    } catch (error) {
-      if (error instanceof UnreadableError) return [];
-      throw error;
-    }
-  }
+  const parseIfReadable = (value: unknown): readonly StoredBundle[] => skipUnreadable(() => records.parse(value));
 
   return { submitToMembers, forwardClicks, forwardClicksToMembers };
 }

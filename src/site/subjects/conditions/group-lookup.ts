@@ -1,6 +1,6 @@
 import type { Clock } from '../../../base/ports';
 import { isTimeUp } from '../../../base/runtime/time-left';
-import { PermanentError, UnreadableError } from '../../../base/shared/errors';
+import { unlessRefusedOrUnreadable } from '../../../base/shared/errors';
 import { lazilyFor } from '../../../base/shared/lazily';
 import { inParallel } from '../../../base/shared/parallel';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
@@ -17,12 +17,7 @@ export function createGroupLookup({ jira, clock }: { jira: Pick<Jira, 'findGroup
   /** Undefined without an answer. */
   const search = lazilyFor(async (text: string): Promise<readonly ListValue[] | undefined> => {
     if (isTimeUp(clock)) return undefined;
-    try {
-      return await jira.findGroups(text, 'asApp');
-    } catch (error) {
-      if (error instanceof PermanentError || error instanceof UnreadableError) return undefined;
-      throw error;
-    }
+    return await unlessRefusedOrUnreadable(jira.findGroups(text, 'asApp'));
   });
 
   async function find(names: readonly string[]): Promise<readonly ListValue[]> {

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
 import { isTimeUp } from '../../../base/runtime/time-left';
-import { PermanentError, UnreadableError } from '../../../base/shared/errors';
+import { unlessRefusedOrUnreadable } from '../../../base/shared/errors';
 import { fieldTypeOf, LIST_KINDS, type ListKind } from '../../../base/shared/fields';
 import { lazily, lazilyFor, lazilyForEach } from '../../../base/shared/lazily';
 import { nameKey } from '../../../base/shared/names';
@@ -248,13 +248,3 @@ const inSpaces = (spaces: ValueScope): string => `project in (${spaces.map(quote
 
 export const valueCacheKey = (...parts: readonly unknown[]): string =>
   `values:${createHash('sha256').update(JSON.stringify(parts)).digest('hex')}`;
-
-/** A refusal or an odd answer says nothing about a value. */
-async function unlessRefusedOrUnreadable<T>(read: Promise<T>): Promise<T | undefined> {
-  try {
-    return await read;
-  } catch (error) {
-    if (error instanceof PermanentError || error instanceof UnreadableError) return undefined;
-    throw error;
-  }
-}
