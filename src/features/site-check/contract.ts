@@ -1,23 +1,6 @@
-export type SiteCheckId =
-  | 'people'
-  | 'names'
-  | 'state-field'
-  | 'page-access'
-  | 'jira-reads'
-  | 'confluence-reads'
-  | 'writes'
-  | 'transition-edits'
-  | 'jira-events'
-  | 'confluence-events'
-  | 'index'
-  | 'tasks'
-  | 'optional-calls'
-  | 'router'
-  | 'slack'
-  | 'slack-messages'
-  | 'slack-events'
-  | 'links'
-  | 'api';
+import type { TITLES } from './core/words';
+
+export type SiteCheckId = keyof typeof TITLES;
 
 /** The page formats times and durations for its viewer: "Last at 5:52 AM", "Tested Dec 14", "0.4 sec". */
 export type SiteCheckEvidence =

@@ -1,8 +1,8 @@
 import { APP_COMMAND, APP_NAME } from '../../../base/app-names';
-import type { RemedyLink, SiteCheckId } from '../contract';
+import type { RemedyLink } from '../contract';
 import type { Gap, SiteFault } from '../state';
 
-export const TITLES: Record<SiteCheckId, string> = {
+export const TITLES = {
   people: 'Looking up people in Jira',
   names: 'Reading the same names as people',
   'state-field': 'Finding the field “Baton approval”',

@@ -3,11 +3,7 @@
  * reason of the failed write. `writing/diagnose.ts` finds it.
  */
 
-/** These keep Baton from every write of a kind, so they also stop its marks: properties, labels, and its field. */
-const ACCESS_OBSTACLES = [
-  /** A security level, a restriction, or a missing permission hides the subject. It may also have been deleted. */
-  'subject-gone',
-  'subject-archived',
+const JIRA_DENIALS = [
   /** The space's permission scheme leaves Baton out. */
   'may-not-edit',
   'may-not-comment',
@@ -20,6 +16,14 @@ const ACCESS_OBSTACLES = [
   'status-denies-assign',
   /** The status has `jira.issue.editable=false`. */
   'status-locked',
+] as const;
+
+/** These keep Baton from every write of a kind, so they also stop its marks: properties, labels, and its field. */
+const ACCESS_OBSTACLES = [
+  /** A security level, a restriction, or a missing permission hides the subject. It may also have been deleted. */
+  'subject-gone',
+  'subject-archived',
+  ...JIRA_DENIALS,
   'page-restricted',
   /** Baton may not create pages in the space. A custom role can still edit, so the page's restrictions may be the cause. */
   'space-denies-edit',
@@ -53,18 +57,7 @@ const isOneOf =
     reasons.some((each) => each === reason);
 
 /** Whether Jira forbids a write on a work item that Baton can open. `jira-403` is stored if no cause was found. */
-export const isForbiddenByJira = isOneOf(
-  'jira-403',
-  'may-not-edit',
-  'may-not-comment',
-  'may-not-transition',
-  'may-not-assign',
-  'status-denies-edit',
-  'status-denies-comment',
-  'status-denies-transition',
-  'status-denies-assign',
-  'status-locked',
-);
+export const isForbiddenByJira = isOneOf('jira-403', ...JIRA_DENIALS);
 
 /** Whether Baton may not edit a page that it can open. `confluence-403` is stored if no cause was found. */
 export const isPageEditForbidden = isOneOf('confluence-403', 'page-restricted', 'space-denies-edit');
