@@ -107,7 +107,7 @@ export const replaceTexts = {
   enterReason: 'Enter a reason.',
   confirm: (count: number) => (count === 0 ? 'Replace' : `Replace in ${inPlaces(count)}`),
   failed: 'Couldn’t start the replacement',
-  what: { preview: 'the preview', progress: 'the replacement' },
+  what: 'the preview',
   choose: 'Choose a person to see what would change. Nothing changes until you confirm.',
   nothing: (from: string) => `No open approval, definition, pool, or rotation that you can open names ${from}.`,
   checking: (count: number) => `Checking ${inPlaces(count)}…`,

@@ -94,12 +94,12 @@ export function ReplaceDialog({ person, close }: Props): ReactElement {
             }}
           />
         </div>
-        <Answered query={found} what={texts.what.preview}>
+        <Answered query={found} what={texts.what}>
           {() => {
             if (places.length === 0) return <p>{texts.nothing(from)}</p>;
             if (to === undefined) return <p>{texts.choose}</p>;
             return (
-              <Loaded query={checks} what={texts.what.preview}>
+              <Loaded query={checks} what={texts.what}>
                 {() => preview && <Kinds preview={preview} pair={pair} leftOut={leftOut} onChange={setLeftOut} />}
               </Loaded>
             );
