@@ -6,6 +6,11 @@ import {
   PermanentError,
   TransientError,
   UnknownOutcomeError,
+  UnreadableError,
+  unlessRefused,
+  unlessRefusedOrTransient,
+  unlessRefusedOrUnreadable,
+  unlessTransient,
 } from '../../../src/base/shared/errors';
 
 const PRIVATE = 'ben@lighthouse.example';
@@ -58,4 +63,26 @@ it('keeps a message that looks like a stack out of the log, even if it was repla
   error.message = '';
 
   expect(JSON.stringify(describeError(error))).not.toContain(PRIVATE);
+});
+
+const FAILURES = {
+  refusal: new PermanentError('jira-403'),
+  outage: new TransientError('http-503'),
+  unreadable: new UnreadableError('answer', []),
+  unknown: new UnknownOutcomeError('no-answer'),
+  bug: new TypeError('bug'),
+};
+
+it.each([
+  { tolerate: unlessRefused, tolerated: ['refusal'] },
+  { tolerate: unlessTransient, tolerated: ['outage'] },
+  { tolerate: unlessRefusedOrTransient, tolerated: ['refusal', 'outage'] },
+  { tolerate: unlessRefusedOrUnreadable, tolerated: ['refusal', 'unreadable'] },
+])('tolerates $tolerated, and rethrows every other failure', async ({ tolerate, tolerated }) => {
+  expect(await tolerate(Promise.resolve('answer'))).toBe('answer');
+  for (const [name, error] of Object.entries(FAILURES)) {
+    const call = tolerate(Promise.reject(error));
+    if (tolerated.includes(name)) await expect(call).resolves.toBeUndefined();
+    else await expect(call).rejects.toBe(error);
+  }
 });
