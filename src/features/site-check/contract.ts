@@ -1,4 +1,4 @@
-import type { TITLES } from './core/words';
+import type { TITLES } from './core/titles';
 
 export type SiteCheckId = keyof typeof TITLES;
 

@@ -4,7 +4,8 @@ import { findingsOf, isFailedCall } from './call-findings';
 import { describeFailedCalls, describeFallbacks, describeUntriedCalls, nameFailedCalls } from './describe-calls';
 import { describeRefusedCalls } from './refusal-words';
 import { isRunning, lastingRefusals, resultsOf, type SiteFacts } from './results';
-import { FAULTS, GAPS, TITLES } from './words';
+import { TITLES } from './titles';
+import { FAULTS, GAPS } from './words';
 
 const ORDER: readonly CheckResult['status'][] = ['failed', 'not-checked', 'works'];
 /** These checks watch real traffic instead of running a test, so they show when it was last seen. */

@@ -1,0 +1,22 @@
+/** The checks of a site, each with its title. */
+export const TITLES = {
+  people: 'Looking up people in Jira',
+  names: 'Reading the same names as people',
+  'state-field': 'Finding the field “Baton approval”',
+  'page-access': 'Checking who can open a page',
+  'jira-reads': 'Reading from Jira',
+  'confluence-reads': 'Reading from Confluence',
+  writes: 'Changing work items and pages',
+  'transition-edits': 'Noticing edits during a transition',
+  'jira-events': 'Receiving changes from Jira',
+  'confluence-events': 'Receiving changes from Confluence',
+  index: 'Saving and finding records',
+  tasks: 'Running background tasks',
+  'optional-calls': 'Calling Atlassian in the background',
+  router: 'Routing work within 45 seconds',
+  slack: 'Answering Slack within 3 seconds',
+  'slack-messages': 'Sending messages to Slack',
+  'slack-events': 'Receiving events from Slack',
+  links: 'Opening external links',
+  api: 'Calling the API',
+};
