@@ -265,3 +265,5 @@ export type ApprovalCommand =
     };
 
 export type { ApprovalRefusal } from './refusal';
+
+export type CommandOf<T extends ApprovalCommand['type']> = Extract<ApprovalCommand, { type: T }>;

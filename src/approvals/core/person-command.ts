@@ -2,12 +2,10 @@ import type { Submission } from '../../base/runtime/submission';
 import { type AccountId, type Instant, isExternal, type PersonId } from '../../base/shared/brand';
 import type { SlackCommand } from '../schema/submission-schema';
 import { may, mayAnswer } from './authority';
-import type { ApprovalCommand } from './command';
+import type { ApprovalCommand, CommandOf } from './command';
 import { isShownToCustomer } from './customer';
 import type { Approval, CommandCaller } from './model';
 import { hasSeatHere } from './steps/foreign-seats';
-
-type CommandOf<T extends ApprovalCommand['type']> = Extract<ApprovalCommand, { type: T }>;
 
 /** A surface identifies the person, but never their role. The role is read with the other facts. */
 type AccountCommand<T extends ApprovalCommand['type']> = {

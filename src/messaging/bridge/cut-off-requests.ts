@@ -5,7 +5,7 @@ import { isHeld } from '../../base/runtime/claim';
 import { queryPages } from '../../base/runtime/paging';
 import { isTimeUp } from '../../base/runtime/time-left';
 import type { Instant, SlackTeamId } from '../../base/shared/brand';
-import { UnreadableError } from '../../base/shared/errors';
+import { skipUnreadable } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import { NEVER } from '../../base/time/instant';
 import { isCutOff, markCutOff, mayHaveEmailCopy } from '../core/cut-off';
@@ -118,14 +118,7 @@ async function dropEmailed(
 
 /** One unreadable row must not keep everyone else from being asked. */
 const parseReadable = ({ notifications }: CutOffDeps, page: EntityPage['rows']): readonly Notification[] =>
-  page.flatMap((stored) => {
-    try {
-      return notifications.parseListed([stored]);
-    } catch (error) {
-      if (error instanceof UnreadableError) return [];
-      throw error;
-    }
-  });
+  page.flatMap((stored) => skipUnreadable(() => notifications.parseListed([stored])).flat());
 
 /** Reads the row again, because the index can lag. It is `busy` if another invocation is working on it. */
 async function cutOff(

@@ -2,7 +2,7 @@ import type { Instant, PersonId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { currentContent, hasConsentToOtherContent, undoableUntil } from '../approval';
 import { may } from '../authority';
-import type { ApprovalCommand, ApprovalRefusal } from '../command';
+import type { ApprovalRefusal, CommandOf } from '../command';
 import { canRemindIn } from '../deadlines/reminding';
 import {
   type Approval,
@@ -25,7 +25,6 @@ import type { ApprovalCommandTime } from '../transition';
  * only the checks while Slack waits, and shouldn't have to load the rest of the engine.
  */
 
-type CommandOf<T extends ApprovalCommand['type']> = Extract<ApprovalCommand, { type: T }>;
 type DecideCommand = CommandOf<'decide'>;
 
 /**

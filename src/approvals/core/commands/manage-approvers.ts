@@ -1,7 +1,7 @@
 import { type Instant, isExternal, type PersonId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { may, mayMakeOutsiders, type Role, roleForGivingSeat } from '../authority';
-import type { ApprovalCommand, ApprovalRefusal } from '../command';
+import type { ApprovalRefusal, CommandOf } from '../command';
 import { MAX_PEOPLE } from '../definition';
 import {
   type Approval,
@@ -27,8 +27,6 @@ import { withChosenStep } from './remove-approver';
  * Reassigning a seat, adding an approver, and reminding by hand. The "giver" is the caller who gives a person a seat,
  * either through a role (see `authority.ts`) or because they are an approver themselves.
  */
-
-type CommandOf<T extends ApprovalCommand['type']> = Extract<ApprovalCommand, { type: T }>;
 
 /** The role that lets the caller give the seat. An `approver` reassigns their own seat, or adds another approver. */
 export function giverRoleOf(

@@ -1,5 +1,6 @@
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
+import { earliestOf } from '../../../base/time/instant';
 import { renewalTimeOf } from '../approval';
 import { openQuestionsOf } from '../commands/questions';
 import { nextArchiveCheckAt } from '../commands/renewal';
@@ -92,11 +93,6 @@ export function dueNoEarlier(clock: StepClock, dueAt: Instant, at: Instant): Ste
 /** When the sweep has to pick up the approval, for a tick or for a check of the people whose turn it is. */
 export const nextUpkeepAt = (approval: Approval): Instant | undefined =>
   earliestOf([nextTickAt(approval), nextRequesterCheckAt(approval)]);
-
-function earliestOf(times: readonly (Instant | undefined)[]): Instant | undefined {
-  const known = times.filter((at) => at !== undefined);
-  return known.length === 0 ? undefined : Math.min(...known);
-}
 
 /** The earliest time at which a tick or an approver lookup has work to do. May be in the past. */
 export function nextTickAt(approval: Approval): Instant | undefined {
