@@ -28,7 +28,6 @@ const definition = (id: string): DefinitionSummary => ({
   version: 1,
   archived: false,
   scope: 'all spaces',
-  automatic: false,
   steps: [],
 });
 const view = (more: Partial<SubjectView> = {}): SubjectView => ({

@@ -25,9 +25,8 @@ export type DefinitionSummary = {
   scope: string;
   /** Set if the scope lists its spaces. */
   namesSpaces?: true;
-  automatic: boolean;
   /** `isChosen` is set if the requester chooses the step's approvers. */
-  steps: readonly { name: string; asks: string; quorum: string; together: boolean; isChosen?: true }[];
+  steps: readonly { name: string; isChosen?: true }[];
 };
 
 export type DecisionView = {

@@ -1,14 +1,14 @@
-import { approverCountOf, kindOf } from '../../base/shared/steps/source-kinds';
-import type { Definition, StepDefinition } from '../core/definition';
+import { kindOf } from '../../base/shared/steps/source-kinds';
+import type { Definition } from '../core/definition';
 import type { GALLERY } from '../definition/gallery';
 import type { DefinitionSummary } from './contract';
 import type { DefinitionForm, DefinitionRow, DefinitionView, GalleryItem } from './editor-contract';
-import { asksText, quorumText, scopeText } from './words';
+import { scopeText } from './words';
 
 type StoredDefinition = { readonly definition: Definition; readonly state: 'active' | 'archived' };
 
 export function toDefinitionSummary({ definition, state }: StoredDefinition): DefinitionSummary {
-  const { id, name, description, version, scope, startWhen, steps } = definition;
+  const { id, name, description, version, scope, steps } = definition;
   return {
     id,
     name,
@@ -17,14 +17,7 @@ export function toDefinitionSummary({ definition, state }: StoredDefinition): De
     archived: state === 'archived',
     scope: scopeText(scope),
     namesSpaces: scope.type !== 'global' || undefined,
-    automatic: startWhen !== undefined,
-    steps: steps.map((step) => ({
-      name: step.name,
-      asks: asksText(step.asks),
-      quorum: stepQuorumText(step),
-      together: step.together,
-      isChosen: kindOf(step.asks).isChosen || undefined,
-    })),
+    steps: steps.map((step) => ({ name: step.name, isChosen: kindOf(step.asks).isChosen || undefined })),
   };
 }
 
@@ -39,9 +32,6 @@ export const toDefinitionRow = (stored: StoredDefinition): DefinitionRow => ({
     together,
   })),
 });
-
-const stepQuorumText = ({ quorum, vote, asks }: StepDefinition) =>
-  quorumText(quorum, { vote: vote !== undefined, people: approverCountOf(asks) });
 
 export const toDefinitionView = ({ definition, state }: StoredDefinition): DefinitionView => ({
   id: definition.id,

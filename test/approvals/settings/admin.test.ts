@@ -104,7 +104,7 @@ describe('a definition', () => {
 
     expect(await api['definitions/archive'](ADMIN, { id: 'def-1', archived: true })).toMatchObject({
       ok: true,
-      value: { id: 'def-1', archived: true, steps: [{ asks: '1 person', quorum: 'they must approve' }] },
+      value: { id: 'def-1', archived: true, flow: [{ asks: { type: 'user' } }] },
     });
     await api['definitions/archive'](ADMIN, { id: 'def-1', archived: false });
 

@@ -389,11 +389,7 @@ it('summarizes a definition', () => {
     version: 3,
     archived: false,
     scope: 'all spaces',
-    automatic: true,
-    steps: [
-      { name: 'Review', asks: '1 person', quorum: 'they must approve', together: false },
-      { name: 'Agreement', asks: 'the group reviewers', quorum: 'all must approve', together: true },
-    ],
+    steps: [{ name: 'Review' }, { name: 'Agreement' }],
   });
 });
 

@@ -58,7 +58,6 @@ const DIRECT_ROW: DefinitionRow = {
   version: 0,
   archived: false,
   scope: '',
-  automatic: false,
   steps: [],
   flow: [{ asks: { type: 'chosen' }, quorum: { type: 'all' }, together: false }],
 };
