@@ -1,4 +1,5 @@
 import type { DefinitionId } from '../../../base/shared/brand';
+import { CLOSED_STATES } from '../../../base/shared/text/closed-states';
 import type { Approval } from '../../core/model';
 import { type HoldUp, waitStateOf } from '../../core/turns/wait-state';
 import { type DecidingStateName, decidingStateOf } from '../../core/verdict/closed-state';
@@ -41,6 +42,5 @@ export function toStateFieldValue(approvals: readonly Approval[], archived?: rea
 function fieldStateOf(approval: Approval): FieldState {
   if (approval.status === 'pending') return waitStateOf(approval).holdUp;
   const { state, by } = decidingStateOf(approval, AS_RECORDED);
-  const counts = state === 'approved' || state === 'changed';
-  return counts && (by === 'vote' || by === 'direct') ? by : state;
+  return CLOSED_STATES[state].counts && (by === 'vote' || by === 'direct') ? by : state;
 }

@@ -80,7 +80,7 @@ type SubjectBadge = { readonly label: string; readonly tone: Tone };
 function badgeOf({ approval, renewal }: DecidingApproval, at: Instant): SubjectBadge {
   if (approval.status === 'pending') return openBadgeOf(approval);
   const closed = decidingStateOf(approval, at);
-  const saysApproved = ['approved', 'changed', 'provisional'].includes(closed.state);
+  const saysApproved = CLOSED_STATES[closed.state].counts || closed.state === 'provisional';
   if (saysApproved && approval.unreadable !== undefined)
     return { label: UNCHECKED_LABELS[approval.subject.kind], tone: 'warning' };
   const isRenewing = closed.state === 'approved' && renewal !== undefined;

@@ -18,6 +18,8 @@ type Words = string | ((passed: string) => string);
 
 type StateFacts = {
   readonly tone: Tone;
+  /** Whether the approval opens a gate. */
+  readonly counts: boolean;
   /** For a list of approvals, or a file. */
   readonly label: Words;
   /** For a place that doesn't say that it is about an approval, if the label won't do there. */
@@ -27,29 +29,42 @@ type StateFacts = {
 };
 
 export const CLOSED_STATES = {
-  approved: { tone: 'good', label: (passed) => passed },
+  approved: { tone: 'good', counts: true, label: (passed) => passed },
   /** It still counts, because its definition tolerates the edit. */
-  changed: { tone: 'warning', label: (passed) => `${passed}, changed since` },
+  changed: { tone: 'warning', counts: true, label: (passed) => `${passed}, changed since` },
   /** The last decision can still be undone. */
-  provisional: { tone: 'waiting', label: 'Not final yet', heading: (passed) => `${passed}, not final yet` },
+  provisional: {
+    tone: 'waiting',
+    counts: false,
+    label: 'Not final yet',
+    heading: (passed) => `${passed}, not final yet`,
+  },
   /** A newer approval gives the verdict. */
-  replaced: { tone: 'quiet', label: (passed) => `${passed} earlier` },
-  outdated: { tone: 'warning', label: 'Outdated', heading: 'Approval outdated', voidText: 'The approval is outdated.' },
+  replaced: { tone: 'quiet', counts: false, label: (passed) => `${passed} earlier` },
+  outdated: {
+    tone: 'warning',
+    counts: false,
+    label: 'Outdated',
+    heading: 'Approval outdated',
+    voidText: 'The approval is outdated.',
+  },
   lapsed: {
     tone: 'warning',
+    counts: false,
     label: 'No longer valid',
     heading: 'Approval no longer valid',
     voidText: 'The approval is no longer valid.',
   },
   overruled: {
     tone: 'bad',
+    counts: false,
     label: 'Overruled',
     heading: 'Approval overruled',
     voidText: 'The approval ended when another one was rejected.',
   },
-  rejected: { tone: 'bad', label: 'Rejected' },
-  expired: { tone: 'warning', label: 'Expired undecided', heading: 'Approval expired' },
-  cancelled: { tone: 'quiet', label: 'Cancelled', heading: 'Approval cancelled' },
+  rejected: { tone: 'bad', counts: false, label: 'Rejected' },
+  expired: { tone: 'warning', counts: false, label: 'Expired undecided', heading: 'Approval expired' },
+  cancelled: { tone: 'quiet', counts: false, label: 'Cancelled', heading: 'Approval cancelled' },
 } as const satisfies Record<string, StateFacts>;
 
 export type ClosedStateName = keyof typeof CLOSED_STATES;

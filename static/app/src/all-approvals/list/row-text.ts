@@ -1,4 +1,5 @@
 import type { ApprovalRow, OpenProgress } from '../../../../../src/app/contract';
+import { CLOSED_STATES } from '../../../../../src/base/shared/text/closed-states';
 import { closedBadge } from '../../approval/closed';
 import { peopleIn as peopleInText } from '../../approval/history-text';
 import { causeText, holdUpBadge, peopleInWait } from '../../approval/wait';
@@ -66,13 +67,13 @@ function causeOf(row: ApprovalRow, people: Pick<PeopleNames, 'nameOf'>): string 
   return row.state === 'pending-outdated' ? row.change : closedCauseOf(row);
 }
 
-function closedCauseOf({ state, change, closed }: ApprovalRow): string | undefined {
+function closedCauseOf({ state, by, change, closed }: ApprovalRow): string | undefined {
   if (state === 'overruled') return texts.overruled;
   if (state === 'expired') return texts.noDecision;
   if (closed?.isReplaced) return texts.replaced;
   if (state === 'outdated') return change;
   const validUntil = closed?.validUntil === undefined ? undefined : formatDate(closed.validUntil);
   if (state === 'lapsed') return validUntil && texts.wasValidUntil(validUntil);
-  const counts = state === 'approved' || state === 'changed';
+  const counts = by !== undefined && CLOSED_STATES[state].counts;
   return counts ? joined(change, validUntil && texts.validUntil(validUntil)) : undefined;
 }
