@@ -54,7 +54,7 @@ import { type DayOptions, judgeDay, type Verdict } from './verdict';
 declare module 'vitest' {
   interface ProvidedContext {
     /** The days to simulate, unless environment variables select others. */
-    days: { first: number; count: number; others: readonly number[] };
+    days: readonly number[];
   }
 }
 
@@ -120,10 +120,10 @@ const { SEED, SEEDS, SEED_FROM, SEED_LIST, MISSING } = process.env;
  * `SEED_LIST=3,58,4711` plays those three.
  */
 function seedsOf(shard: { readonly index: number; readonly of: number }): readonly number[] {
-  const first = Number(SEED_FROM ?? inject('days').first);
-  const count = Number(SEEDS ?? inject('days').count);
-  const consecutive = Array.from({ length: count }, (_, n) => first + n);
-  const seeds = (SEED ?? SEED_LIST)?.split(',').map(Number) ?? [...inject('days').others, ...consecutive];
+  const count = Number(SEEDS ?? inject('days').length);
+  const consecutive = Array.from({ length: count }, (_, n) => Number(SEED_FROM ?? 1) + n);
+  const unlisted = (SEEDS ?? SEED_FROM) === undefined ? inject('days') : consecutive;
+  const seeds = (SEED ?? SEED_LIST)?.split(',').map(Number) ?? unlisted;
   if (![count, ...seeds].every(Number.isInteger))
     throw new TypeError('SEED, SEEDS, SEED_FROM and SEED_LIST take whole numbers');
   return seeds.filter((seed) => seed % shard.of === shard.index);

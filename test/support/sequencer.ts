@@ -4,7 +4,9 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 const LONGEST =
   /\/(even-days|odd-days|busiest-hour|cheating|deaths|every-write|obstacles|renewals|wide-site|accessibility|chapters)\.test\.ts$/;
 
-const isLong = ({ moduleId }: TestSpecification): number => Number(LONGEST.test(moduleId));
+export const isLongFile = (path: string): boolean => LONGEST.test(path);
+
+const isLong = ({ moduleId }: TestSpecification): number => Number(isLongFile(moduleId));
 const isSimulation = ({ project }: TestSpecification): number => Number(project.name === 'simulation');
 
 /**
