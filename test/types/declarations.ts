@@ -12,11 +12,7 @@ expectTypeOf<{ type: 'route' }>().not.toExtend<QueuedTasks['commands']>();
 
 // No member of an engine or a record type can be left out, except those that only add to Health or History.
 type OptionalMember =
-  | 'unmatchedNames'
-  | 'listNameRefreshes'
-  | 'listDelayedWork'
-  | 'countWaitingForShare'
-  | 'listLaterRequests';
+  'unmatchedNames' | 'listNameRefreshes' | 'listDelayedWork' | 'countWaitingForShare' | 'listLaterRequests';
 expectTypeOf<Engine>().toExtend<Required<Omit<Engine, OptionalMember>>>();
 expectTypeOf<EngineRecordType>().toExtend<Required<EngineRecordType>>();
 expectTypeOf<Engine['records'][number]>().toExtend<EngineRecordType>();
