@@ -18,7 +18,7 @@ import type {
   Step,
   StepClock,
 } from './model';
-import type { NamingProblem } from './steps/naming-problems';
+import type { LOOKUP_PROBLEMS } from './steps/naming-problems';
 import type { FoundTable } from './table/coverage';
 import type { CheckedPerson } from './turns/passing-on';
 
@@ -48,16 +48,7 @@ export type Staffing = {
    * the `problem` without them.
    */
   readonly instead?: { readonly people: readonly PersonId[]; readonly ownProblem?: Staffing['problem'] };
-  readonly problem?:
-    | NamingProblem
-    | 'nobody-to-ask'
-    | 'nobody-active'
-    | 'too-many-people'
-    | 'group-deleted'
-    | 'group-hidden'
-    | 'role-hidden'
-    | 'too-many-permissions'
-    | 'list-incomplete';
+  readonly problem?: (typeof LOOKUP_PROBLEMS)[number];
 };
 
 /** The fraction of the round (0 to 1) that each approver had to object. Covers only approvers who got the request. */

@@ -16,7 +16,7 @@ import type {
   StepCloseReason,
 } from './model';
 import { evaluateStep } from './steps/evaluate';
-import { NAMING_PROBLEMS } from './steps/naming-problems';
+import { LOOKUP_PROBLEMS } from './steps/naming-problems';
 import {
   currentApprovers,
   groupsOf,
@@ -242,19 +242,7 @@ export function markDeadlocked(
 const isOnHold = (step: OpenStep) => lacksApprovers(step) && !step.approvers.some(isUndecided);
 
 export const lacksApprovers = ({ deadlock }: OpenStep): boolean =>
-  deadlock !== undefined && NO_APPROVERS.includes(deadlock.reason);
-
-const NO_APPROVERS: readonly DeadlockReason[] = [
-  'nobody-to-ask',
-  'nobody-active',
-  'too-many-people',
-  'group-deleted',
-  'group-hidden',
-  'role-hidden',
-  'too-many-permissions',
-  'list-incomplete',
-  ...NAMING_PROBLEMS,
-];
+  LOOKUP_PROBLEMS.some((problem) => problem === deadlock?.reason);
 
 export function withoutDeadlock({ deadlock: _, ...step }: OpenStep): OpenStep {
   return step;

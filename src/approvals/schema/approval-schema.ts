@@ -18,7 +18,7 @@ import { comparedContent, filesAndFields, standing } from './content-schema';
 import { definedTerms, owningSpace } from './definition-contract';
 import { afterEarlierApproval, pageEditors } from './editing-schema';
 import { listing } from './listing-schema';
-import { afterOutcome, closing, limitedValidity } from './outcome-schema';
+import { afterOutcome, closing, limitedValidity, REQUEST_OBSTACLES } from './outcome-schema';
 import { addressOwners, sharing } from './outsider-schema';
 import { checkedPeople, enteredLater, enteredWithRequest, requesters } from './people-schema';
 import { quoteSources } from './quote-schema';
@@ -132,21 +132,7 @@ const turnObstacles = {
    * Why a new request in place of this one would be refused. It is set or cleared by each read of the subject, by
    * archiving or restoring the definition, by the switch of direct requests, and by `recheckStart`.
    */
-  startObstacle: optionalLazy(() =>
-    z.enum([
-      'definition-archived',
-      'out-of-scope',
-      'no-step-applies',
-      'page-too-large',
-      'not-licensed',
-      'outside-space',
-      'owner-without-access',
-      'external-not-allowed',
-      'needs-people',
-      'direct-off',
-      'unfit-approver',
-    ]),
-  ),
+  startObstacle: optionalLazy(() => z.enum([...REQUEST_OBSTACLES, 'direct-off', 'unfit-approver'])),
 };
 
 /** What messages and views need to remember. Each is written by the command that causes the fact it records. */

@@ -5,19 +5,23 @@ import { account, instant, optionalInstant } from './common-schema';
 /** What only a closed approval has. `approval-schema.ts` puts the groups together. */
 
 const cancelReason = z.enum(['by-requester', 'by-admin', 'subject-deleted', 'restarted', 'overruled', 'edit-undone']);
-/** Why Baton didn't start the new approval that renews this one. */
-export const renewalFault = z.enum([
+/** These keep a new request from starting, whether a person or Baton makes it. */
+export const REQUEST_OBSTACLES = [
   'definition-archived',
   'out-of-scope',
   'no-step-applies',
   'page-too-large',
-  'subject-gone',
   'not-licensed',
   'outside-space',
   'owner-without-access',
   'external-not-allowed',
   /** The definition has changed, and the people chosen earlier no longer fit its steps. */
   'needs-people',
+] as const;
+/** Why Baton didn't start the new approval that renews this one. */
+export const renewalFault = z.enum([
+  ...REQUEST_OBSTACLES,
+  'subject-gone',
   /** A newer approval is already in force, so the requester is not notified. */
   'has-successor',
   /** The renewal starts when the subject leaves the archive, so the requester is not notified. */

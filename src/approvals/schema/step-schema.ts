@@ -7,7 +7,7 @@ import {
   optionalText,
   optionalTrue,
 } from '../../base/runtime/schema-parts';
-import { NAMING_PROBLEMS } from '../core/steps/naming-problems';
+import { LOOKUP_PROBLEMS } from '../core/steps/naming-problems';
 import { approver, excluded } from './approver-schema';
 import { account, index, instant, optionalInstant, person } from './common-schema';
 import { approverSource, definedStep, onExpiry } from './definition-contract';
@@ -39,18 +39,7 @@ export const noConsent = z.enum([
 ]);
 /** Why a step can neither pass nor fail. */
 export const deadlockReason = z.enum([
-  'nobody-to-ask',
-  'nobody-active',
-  'too-many-people',
-  /** The quorum counts all members of the step's groups, and one of the groups no longer exists. */
-  'group-deleted',
-  /** Jira does not let Baton see who the approvers are. */
-  'group-hidden',
-  'role-hidden',
-  'too-many-permissions',
-  /** The group, role, or permission has an entry that Baton can't read. */
-  'list-incomplete',
-  ...NAMING_PROBLEMS,
+  ...LOOKUP_PROBLEMS,
   'quorum-out-of-reach',
   'tie',
   /** The moderator's account is inactive, or the moderator is not allowed to break the tie. */

@@ -43,12 +43,9 @@ export async function readDraft(
   const { id: _, ...draft } = parsed.value;
   const checked = checkDefinition(draft, zones);
   if (checked.ok) return inspect(draft);
-  const inspected = await inspect(draft).catch((error: unknown) => {
-    // If the other system does not respond, still report the errors that were found locally.
-    if (error instanceof TransientError || error instanceof UnknownOutcomeError) return err([]);
-    throw error;
-  });
-  return err(cutIssues([...checked.error, ...(inspected.ok ? [] : inspected.error)]));
+  // If the other system does not respond, still report the errors that were found locally.
+  const inspected = await undefinedIfUnanswered(() => inspect(draft));
+  return err(cutIssues([...checked.error, ...(inspected?.ok === false ? inspected.error : [])]));
 }
 
 /** Runs `work`, and returns undefined if Slack does not respond. */

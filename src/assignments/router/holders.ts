@@ -1,5 +1,5 @@
 import type { AccountId, Instant } from '../../base/shared/brand';
-import { PermanentError } from '../../base/shared/errors';
+import { PermanentError, unlessRefused } from '../../base/shared/errors';
 import { inParallelUpTo, MANY_AT_ONCE } from '../../base/shared/parallel';
 import { isArchived, isAsking, leadsOf, nomineeOf } from '../core/assignment';
 import type { Departure } from '../core/codes';
@@ -28,10 +28,7 @@ export async function checkHolders(
       (state) => state.item.space === id && (state.routing !== undefined || isHeldOutsideRules(state, space.since)),
     );
     if (watched.length === 0) return [];
-    return checkHoldersInSpace(run, space.key, watched, since).catch((error: unknown) => {
-      if (error instanceof PermanentError) return [];
-      throw error;
-    });
+    return (await unlessRefused(checkHoldersInSpace(run, space.key, watched, since))) ?? [];
   });
   return new Map(checks.flat());
 }

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, refused, refusedFor } from '../../base/shared/answer';
 import { isSameName } from '../../base/shared/names';
-import { parseOrThrow } from '../../base/shared/parse';
+import { parseOrThrow, pick } from '../../base/shared/parse';
 import type { References } from '../../features/site-file/references';
 import { type Section, turnsOnIf } from '../../features/site-file/section';
 import type { SwitchPosition } from '../core/codes';
@@ -19,23 +19,8 @@ const OWNED_ELSEWHERE = refused(
   'A pool with this name belongs to another space, or to the site. Rename one of the two.',
 );
 
-const contentOf = ({
-  lead,
-  people,
-  groups,
-  capacity,
-  hours,
-  summaries,
-  channel,
-}: PoolDraft): Omit<PoolDraft, 'name'> => ({
-  lead,
-  people,
-  groups,
-  capacity,
-  hours,
-  summaries,
-  channel,
-});
+const contentOf = (pool: PoolDraft): Omit<PoolDraft, 'name'> =>
+  pick(pool, ['lead', 'people', 'groups', 'capacity', 'hours', 'summaries', 'channel']);
 
 /** A space's ID means nothing on another site, so the file has the key of the space that owns the pool. */
 const exportedPool = z.extend(poolDraft, { ...switchShape, space: z.optional(spaceName) });

@@ -153,3 +153,6 @@ export const isKeyOf = <Table extends object>(table: Table, key: string): key is
 
 export const entryOf = <T>(table: Readonly<Record<string, T>>, key: string | undefined): T | undefined =>
   key !== undefined && isKeyOf(table, key) ? table[key] : undefined;
+
+export const pick = <T, Key extends keyof T>(source: T, keys: readonly Key[]): Pick<T, Key> =>
+  Object.fromEntries(keys.map((key) => [key, source[key]])) as Pick<T, Key>;

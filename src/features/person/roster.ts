@@ -1,6 +1,6 @@
 import { type AccountId, accountsAmong } from '../../base/shared/brand';
 import { DAY_MS, SKIP_CACHE } from '../../base/shared/durations';
-import { PermanentError } from '../../base/shared/errors';
+import { unlessRefused } from '../../base/shared/errors';
 import type { AccountKinds } from '../../clients/atlassian/jira/people';
 import { WORKSPACE_GONE } from '../../messaging/core/cut-off';
 import type { Notification } from '../../messaging/core/model';
@@ -56,12 +56,7 @@ export function createRoster({ clock, profiles, notifications, people, jira, lis
     ids: readonly AccountId[],
     maxAgeMs?: number,
   ): Promise<ReadonlyMap<AccountId, Profile>> {
-    try {
-      return await profiles.fetchByIds(ids, maxAgeMs);
-    } catch (error) {
-      if (error instanceof PermanentError) return new Map();
-      throw error;
-    }
+    return (await unlessRefused(profiles.fetchByIds(ids, maxAgeMs))) ?? new Map();
   }
 
   /** Returns the cached accounts and up to `MAX_LOOKUPS` others. First refreshes `rechecked`, if they are few. */

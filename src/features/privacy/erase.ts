@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import type { EntityName, EntityWrite, Store } from '../../base/ports';
 import { retryOnConflict } from '../../base/runtime/document';
 import { queryPages } from '../../base/runtime/paging';
-import { UnreadableError } from '../../base/shared/errors';
+import { skipUnreadable } from '../../base/shared/errors';
 import { parseJson } from '../../base/shared/http-answer';
 import { readOrThrow } from '../../base/shared/parse';
 import { isSameJson } from '../../base/shared/same-json';
@@ -117,14 +117,8 @@ async function deleteRow(store: Store, { entity, key, value }: WalkedRow, codes:
 }
 
 /** An unreadable notification must still be erased, so it leaves no evidence. */
-function evidenceOf(store: Store, key: string, value: unknown): EntityWrite | undefined {
-  try {
-    return toEvidenceWrite(createNotificationStore(store).parse(key, value));
-  } catch (error) {
-    if (error instanceof UnreadableError) return undefined;
-    throw error;
-  }
-}
+const evidenceOf = (store: Store, key: string, value: unknown): EntityWrite | undefined =>
+  skipUnreadable(() => toEvidenceWrite(createNotificationStore(store).parse(key, value)))[0];
 
 /**
  * Takes a text from the audit entry `origin`, and erases its copies from the record's later entries, messages and

@@ -23,3 +23,19 @@ export type NamingProblem = (typeof NAMING_PROBLEMS)[number];
 
 export const isNamingProblem = (reason: string): reason is NamingProblem =>
   NAMING_PROBLEMS.some((each) => each === reason);
+
+/** Why a lookup gives a step no approvers. */
+export const LOOKUP_PROBLEMS = [
+  'nobody-to-ask',
+  'nobody-active',
+  'too-many-people',
+  /** The quorum counts all members of the step's groups, and one of the groups no longer exists. */
+  'group-deleted',
+  /** Jira does not let Baton see who the approvers are. */
+  'group-hidden',
+  'role-hidden',
+  'too-many-permissions',
+  /** The group, role, or permission has an entry that Baton can't read. */
+  'list-incomplete',
+  ...NAMING_PROBLEMS,
+] as const;

@@ -1,4 +1,5 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
+import { pick } from '../../../base/shared/parse';
 import { kindOf } from '../../../base/shared/steps/source-kinds';
 import type { StepDefinition } from '../definition';
 import { answersAsEditor } from '../editors/editor-answers';
@@ -28,62 +29,37 @@ import { withSuccessors } from './succession';
 /** A step's `staffedAt` is the time of its last approver lookup. This value makes the next one due at once. */
 export const LOOKUP_DUE: Instant = 0;
 
-/** The fields that a step has in every status. */
-export function termsOf({
-  name,
-  together,
-  when,
-  aheadOf,
-  asks,
-  row,
-  instead,
-  outsiders,
-  named,
-  quorum,
-  vote,
-  allow,
-  comment,
-  exclude,
-  deadline,
-  delivery,
-  approvers,
-  places,
-  excluded,
-  ineligible,
-  reminders,
-  autoRemindedAt,
-  extendedTo,
-  rejectedBy,
-  rejectedElsewhere,
-}: StepTerms): StepTerms {
-  return {
-    name,
-    together,
-    when,
-    aheadOf,
-    asks,
-    row,
-    instead,
-    outsiders,
-    named,
-    quorum,
-    allow,
-    comment,
-    exclude,
-    approvers,
-    places,
-    excluded,
-    vote,
-    deadline,
-    delivery,
-    ineligible,
-    reminders,
-    autoRemindedAt,
-    extendedTo,
-    rejectedBy,
-    rejectedElsewhere,
-  };
-}
+/** The compiler asks for each new member, also for an optional one, which a step would otherwise lose as it closes. */
+const TERMS: Record<keyof StepTerms, true> = {
+  name: true,
+  together: true,
+  when: true,
+  aheadOf: true,
+  asks: true,
+  row: true,
+  instead: true,
+  outsiders: true,
+  named: true,
+  quorum: true,
+  vote: true,
+  allow: true,
+  comment: true,
+  exclude: true,
+  deadline: true,
+  delivery: true,
+  approvers: true,
+  places: true,
+  excluded: true,
+  ineligible: true,
+  reminders: true,
+  autoRemindedAt: true,
+  extendedTo: true,
+  rejectedBy: true,
+  rejectedElsewhere: true,
+};
+
+/** The members that a step has in every status. */
+export const termsOf = (step: StepTerms): StepTerms => pick(step, Object.keys(TERMS) as (keyof StepTerms)[]);
 
 /** The indexes of steps that run at the same time. */
 export function groupsOf(steps: readonly Pick<StepDefinition, 'together'>[]): readonly (readonly number[])[] {

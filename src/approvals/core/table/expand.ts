@@ -11,7 +11,7 @@ export type ExpandedStep = { readonly position: number; readonly terms: PlainSte
 
 /** Turns each table into the rows that apply to the subject, which run at the same time. */
 export function expandTables(steps: readonly StepDefinition[], facts: SubjectFacts): readonly ExpandedStep[] {
-  const namedElsewhere = steps.reduce((sum, { asks }) => sum + countNamed(asks), 0);
+  const namedElsewhere = steps.reduce((sum, { asks }) => sum + (listedCountOf(asks) ?? 0), 0);
   let room: Room = { steps: MAX_STEPS - steps.length, people: MAX_PEOPLE - namedElsewhere };
   return steps.flatMap(({ asks, ...terms }, position): readonly ExpandedStep[] => {
     if (asks.type !== 'table') return [{ position, terms: { ...terms, asks } }];
@@ -40,6 +40,4 @@ export function fitInto(room: Room, matches: readonly RowMatch[]): readonly RowM
 }
 
 const countNamedIn = (matches: readonly RowMatch[]): number =>
-  matches.reduce((sum, { asks }) => sum + countNamed(asks), 0);
-
-const countNamed = (asks: StepDefinition['asks']): number => listedCountOf(asks) ?? 0;
+  matches.reduce((sum, { asks }) => sum + (listedCountOf(asks) ?? 0), 0);

@@ -3,7 +3,13 @@ import { APP_NAME } from '../../../base/app-names';
 import type { CommandTask } from '../../../base/ports';
 import { taskDelaySeconds } from '../../../base/runtime/judge';
 import { type Instant, toDefinitionId } from '../../../base/shared/brand';
-import { describeError, NotConnectedError, PausedError, TransientError } from '../../../base/shared/errors';
+import {
+  describeError,
+  NotConnectedError,
+  PausedError,
+  TransientError,
+  unlessTransient,
+} from '../../../base/shared/errors';
 import { parseJson } from '../../../base/shared/http-answer';
 import { failureText } from '../../../base/shared/known-states';
 import { inSequence } from '../../../base/shared/parallel';
@@ -127,12 +133,9 @@ export function createRequestForm(services: ApprovalServices) {
 
     const { kind, id } = admitted.value.state.subject;
     const state = { subject: { kind, id }, definitionId: content.selected?.id ?? DIRECT, kept: inputsToKeep(draft) };
-    const steps = await dryRunChosenSteps(
-      { team: sender.team, until: clock.now() + LOOKUP_MS },
-      reader,
-      state.definitionId,
-      draft,
-    ).catch(ignoreTransientError);
+    const lookup = { team: sender.team, until: clock.now() + LOOKUP_MS };
+    // The form still works without the chosen people's absences.
+    const steps = (await unlessTransient(dryRunChosenSteps(lookup, reader, state.definitionId, draft))) ?? [];
     return formView(
       formBlocks({
         ...content,
@@ -260,12 +263,6 @@ export function createRequestForm(services: ApprovalServices) {
     respond: (submission, deadline) => chargeTo('approvals', () => respond(submission, deadline)),
   };
   return { ...forBridge, runFill, runSubmit };
-}
-
-/** The form still works without the chosen people's absences. */
-function ignoreTransientError(error: unknown): readonly DryRunStep[] {
-  if (error instanceof TransientError) return [];
-  throw error;
 }
 
 function toForm(submission: FormSubmission): SubmittedForm | undefined {

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { outsideList } from '../../../base/outside-lists';
 import { type AccountId, type Instant, toAccountId } from '../../../base/shared/brand';
-import { TransientError } from '../../../base/shared/errors';
+import { unlessTransient } from '../../../base/shared/errors';
 import { readOrThrow } from '../../../base/shared/parse';
 import { getJira, type ProductCalls } from '../calls';
 import { fieldSchema } from './pickers';
@@ -133,12 +133,8 @@ export function jiraWorkItems(calls: ProductCalls) {
 
     /** Returns undefined while Jira is busy, because a missing title should not fail the caller. */
     async fetchSiteTitle(): Promise<string | undefined> {
-      try {
-        return readOrThrow(server, await calls.asApp(getJira(['serverInfo'])), 'jira server').serverTitle;
-      } catch (error) {
-        if (error instanceof TransientError) return undefined;
-        throw error;
-      }
+      const answer = await unlessTransient(calls.asApp(getJira(['serverInfo'])));
+      return answer === undefined ? undefined : readOrThrow(server, answer, 'jira server').serverTitle;
     },
 
     async fetchSiteUrl(): Promise<string> {

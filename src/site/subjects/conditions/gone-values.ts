@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { createCache } from '../../../base/runtime/cache';
 import { DAY_MS, SKIP_CACHE } from '../../../base/shared/durations';
-import { TransientError } from '../../../base/shared/errors';
+import { unlessTransient } from '../../../base/shared/errors';
 import { inParallel } from '../../../base/shared/parallel';
 import { type Condition, comparisonsIn, idsNamedBy, outcomeOf } from '../core/condition';
 import { isNeededAsEntered } from '../core/doubts';
@@ -46,14 +46,8 @@ export function createGoneValueCheck(deps: ValueLookupDeps, lookup: Pick<ValueLo
     return all.map((_, index) => answers[index] ?? cached[index] ?? NONE);
   }
 
-  async function fetchUnlessDown(wanted: WantedValues): Promise<GoneValues | undefined> {
-    try {
-      return (await lookup.fetchGone(wanted)) ?? NONE;
-    } catch (error) {
-      if (error instanceof TransientError) return undefined;
-      throw error;
-    }
-  }
+  const fetchUnlessDown = (wanted: WantedValues): Promise<GoneValues | undefined> =>
+    unlessTransient(lookup.fetchGone(wanted).then((gone) => gone ?? NONE));
 
   return {
     async findGoneFacts({ subject, facts }, conditions, maxAgeMs) {

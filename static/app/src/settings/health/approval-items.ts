@@ -7,16 +7,10 @@ import type { AttentionItem } from './attention-item';
 const texts = healthTexts.approvals;
 
 type NameOf = (id: string) => string;
-type Group<T> = readonly [T, ...T[]];
+type Group<T> = [T, ...T[]];
 
-function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): readonly (readonly [string, Group<T>])[] {
-  const groups = new Map<string, Group<T>>();
-  for (const item of items) {
-    const known = groups.get(keyOf(item));
-    groups.set(keyOf(item), known === undefined ? [item] : [...known, item]);
-  }
-  return [...groups];
-}
+const groupBy = <T>(items: readonly T[], keyOf: (item: T) => string) =>
+  [...Map.groupBy(items, keyOf)] as [string, Group<T>][];
 
 const labelOf = ({ subject }: AttentionEntry): string => `${subject.key} ${subject.title}`.trim();
 
