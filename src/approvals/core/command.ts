@@ -257,4 +257,4 @@ export type ApprovalCommand =
 
 export type { ApprovalRefusal } from './refusal';
 
-export type CommandOf<T extends ApprovalCommand['type']> = Extract<ApprovalCommand, { type: T }>;
+export type ApprovalCommandOf<T extends ApprovalCommand['type']> = Extract<ApprovalCommand, { type: T }>;

@@ -2,14 +2,14 @@ import type { Submission } from '../../base/runtime/submission';
 import { type AccountId, type Instant, isExternal, type PersonId } from '../../base/shared/brand';
 import type { SlackCommand } from '../schema/submission-schema';
 import { may, mayAnswer } from './authority';
-import type { ApprovalCommand, CommandOf } from './command';
+import type { ApprovalCommand, ApprovalCommandOf } from './command';
 import { isShownToCustomer } from './customer';
 import type { Approval, CommandCaller } from './model';
 import { hasSeatHere } from './steps/foreign-seats';
 
 /** A surface identifies the person, but never their role. The role is read with the other facts. */
 type AccountCommand<T extends ApprovalCommand['type']> = {
-  [Each in T]: Omit<Extract<CommandOf<Each>, { by: CommandCaller }>, 'by' | 'seen' | 'involved'> & {
+  [Each in T]: Omit<Extract<ApprovalCommandOf<Each>, { by: CommandCaller }>, 'by' | 'seen' | 'involved'> & {
     readonly by: { readonly id: AccountId; readonly role?: never };
   };
 }[T];
@@ -22,9 +22,9 @@ export type HousekeepingCommand = AccountCommand<'cancel' | 'shelve'>;
  */
 export type ApprovalPersonCommand =
   /** `seen` identifies the content that the person was shown. `read` is the digest of the whole text, if they got that. */
-  | ((CommandOf<'decide'> | AccountCommand<'close-vote'>) & { readonly seen: string; readonly read?: string })
-  | CommandOf<'withdraw' | 'ask'>
-  | Omit<CommandOf<'answer'>, 'role'>
+  | ((ApprovalCommandOf<'decide'> | AccountCommand<'close-vote'>) & { readonly seen: string; readonly read?: string })
+  | ApprovalCommandOf<'withdraw' | 'ask'>
+  | Omit<ApprovalCommandOf<'answer'>, 'role'>
   | AccountCommand<'resubmit' | 'replace' | 'add-approver' | 'remove-approver' | 'move-due-date' | 'remind'>
   /** A form sets `asksFirst` until the person has confirmed that the new approver gets a say in a second step. */
   | (AccountCommand<'reassign'> & { readonly asksFirst?: boolean })

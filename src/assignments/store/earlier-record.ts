@@ -29,5 +29,5 @@ export const earlierRecord = z.lazy(() =>
   z.looseObject({ assignment: assignment(), submitted: z.optional(z.array(z.looseObject({ command: anyObject() }))) }),
 );
 
-export type EarlierRecord = z.output<typeof earlierRecord>;
-export type EarlierAssignment = EarlierRecord['assignment'];
+export type EarlierAssignmentRecord = z.output<typeof earlierRecord>;
+export type EarlierAssignment = EarlierAssignmentRecord['assignment'];

@@ -1,6 +1,6 @@
 import { defineUpgrade } from '../../base/runtime/record';
 import { IMMEDIATELY } from '../core/waiting/due';
-import { type EarlierAssignment, type EarlierRecord, earlierRecord } from './earlier-record';
+import { type EarlierAssignment, type EarlierAssignmentRecord, earlierRecord } from './earlier-record';
 
 type Release = NonNullable<EarlierAssignment['released']>;
 
@@ -15,7 +15,7 @@ export const upgrade = defineUpgrade(earlierRecord, [
 ]);
 
 function inAssignment(...conversions: readonly ((assignment: EarlierAssignment) => EarlierAssignment)[]) {
-  return (record: EarlierRecord): EarlierRecord => ({
+  return (record: EarlierAssignmentRecord): EarlierAssignmentRecord => ({
     ...record,
     assignment: conversions.reduce((assignment, convert) => convert(assignment), record.assignment),
   });
@@ -93,7 +93,7 @@ function withAcceptTime(assignment: EarlierAssignment): EarlierAssignment {
 }
 
 /** A click's `clickedBundle` was called `inBundle`, and its `assigneeBundle` was called `bundle`. */
-function withBundleNames(record: EarlierRecord): EarlierRecord {
+function withBundleNames(record: EarlierAssignmentRecord): EarlierAssignmentRecord {
   const submitted = record.submitted?.map(({ command: { inBundle, bundle, ...command }, ...click }) => ({
     ...click,
     command: { ...command, clickedBundle: inBundle, assigneeBundle: bundle },

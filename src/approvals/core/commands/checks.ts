@@ -2,7 +2,7 @@ import type { Instant, PersonId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { currentContent, hasConsentToOtherContent, undoableUntil } from '../approval';
 import { may } from '../authority';
-import type { ApprovalRefusal, CommandOf } from '../command';
+import type { ApprovalCommandOf, ApprovalRefusal } from '../command';
 import { canRemindIn } from '../deadlines/reminding';
 import {
   type Approval,
@@ -25,7 +25,7 @@ import type { ApprovalCommandTime } from '../transition';
  * only the checks while Slack waits, and shouldn't have to load the rest of the engine.
  */
 
-type DecideCommand = CommandOf<'decide'>;
+type DecideCommand = ApprovalCommandOf<'decide'>;
 
 /**
  * Returns the seat in which the decision would count. Deadlines go by `receivedAt`, so a click that came in time counts
@@ -110,7 +110,7 @@ export type FoundDecision = {
  */
 export function checkWithdrawal(
   approval: Approval,
-  { by, step: onlyStep }: CommandOf<'withdraw'>,
+  { by, step: onlyStep }: ApprovalCommandOf<'withdraw'>,
   receivedAt: Instant,
 ): Result<FoundDecision, ApprovalRefusal> {
   const found = latestDecision(approval, by, onlyStep);
@@ -162,7 +162,7 @@ function canUndoClosingDecision(approval: Approval, { step, decision }: FoundDec
 /** Returns the step to send a reminder for. The requester or an admin can send one at most once an hour. */
 export function checkReminder(
   approval: PendingApproval,
-  { by, step: index }: Omit<CommandOf<'remind'>, 'type'>,
+  { by, step: index }: Omit<ApprovalCommandOf<'remind'>, 'type'>,
   at: Instant,
 ): Result<OpenStep, ApprovalRefusal> {
   if (!may(approval, by, 'remind')) return err('not-allowed');

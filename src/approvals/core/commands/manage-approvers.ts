@@ -1,7 +1,7 @@
 import { type Instant, isExternal, type PersonId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { may, mayMakeOutsiders, type Role, roleForGivingSeat } from '../authority';
-import type { ApprovalRefusal, CommandOf } from '../command';
+import type { ApprovalCommandOf, ApprovalRefusal } from '../command';
 import { MAX_PEOPLE } from '../definition';
 import {
   type Approval,
@@ -31,7 +31,7 @@ import { withChosenStep } from './remove-approver';
 /** The role that lets the caller give the seat. An `approver` reassigns their own seat, or adds another approver. */
 export function giverRoleOf(
   approval: Approval,
-  command: CommandOf<'reassign' | 'add-approver'>,
+  command: ApprovalCommandOf<'reassign' | 'add-approver'>,
 ): Result<Role | 'approver', ApprovalRefusal> {
   const { by } = command;
   const power = command.type === 'reassign' ? 'reassign' : 'add';
@@ -54,7 +54,7 @@ export function giverRoleOf(
  */
 export function reassign(
   approval: PendingApproval,
-  command: CommandOf<'reassign'>,
+  command: ApprovalCommandOf<'reassign'>,
   at: Instant,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const { by, step: index, from, to, reason } = command;
@@ -83,7 +83,7 @@ export function reassign(
 /** Returns the seat to hand over, and the role in which the caller gives it. */
 export function checkReassignment(
   approval: PendingApproval,
-  command: CommandOf<'reassign'>,
+  command: ApprovalCommandOf<'reassign'>,
   at: Instant,
 ): Result<{ step: OpenStep; seat: Approver; giver: Role | 'approver' }, ApprovalRefusal> {
   const { by, step: index, from, to, active, reason } = command;
@@ -117,7 +117,7 @@ const allowsOutsider = (approval: Approval, step: OpenStep, giver: CommandCaller
 /** Stores the changed step, and schedules a lookup for the new approver's delegates. */
 function withChangedApprovers(
   approval: PendingApproval,
-  { by, step: index }: CommandOf<'reassign' | 'add-approver'>,
+  { by, step: index }: ApprovalCommandOf<'reassign' | 'add-approver'>,
   step: OpenStep,
 ): PendingApproval {
   const changed = { ...step, staffedAt: LOOKUP_DUE };
@@ -130,7 +130,7 @@ function withChangedApprovers(
  * An admin who is also an approver adds a person to the quorum only if the step has an empty seat or is stuck.
  * Otherwise, they could create a majority for their own view.
  */
-export function addsToQuorum(approval: Approval, command: CommandOf<'add-approver'>): boolean {
+export function addsToQuorum(approval: Approval, command: ApprovalCommandOf<'add-approver'>): boolean {
   const step = approval.steps[command.step];
   const giver = giverRoleOf(approval, command);
   if (step?.status !== 'open' || !giver.ok || giver.value === 'approver') return false;
@@ -144,7 +144,7 @@ export function addsToQuorum(approval: Approval, command: CommandOf<'add-approve
  */
 export function addApprover(
   approval: PendingApproval,
-  command: CommandOf<'add-approver'>,
+  command: ApprovalCommandOf<'add-approver'>,
   at: Instant,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const { by, step: index, who, active, reason } = command;
@@ -184,7 +184,7 @@ export function addApprover(
 /** Reminds the undecided approvers, or the moderator if the vote is waiting only for them. */
 export function remind(
   approval: PendingApproval,
-  { by, step: index }: CommandOf<'remind'>,
+  { by, step: index }: ApprovalCommandOf<'remind'>,
   at: Instant,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const found = checkReminder(approval, { by, step: index }, at);
