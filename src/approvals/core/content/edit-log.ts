@@ -20,12 +20,12 @@ import { checksSeen, seenOf } from './seen';
  * This file reads the log, and `record-edit.ts` writes it.
  */
 
-export type LoggedEdit = NonNullable<Approval['edits']>[number];
+export type ContentEdit = NonNullable<Approval['edits']>[number];
 
 /** Where the log last left this content. -1 if it no longer has that content, which is then older than all that it has. */
 const positionOf = ({ edits = [] }: Approval, seen: string): number => edits.findLastIndex(({ from }) => from === seen);
 
-const editsSince = (approval: Approval, seen: string): readonly LoggedEdit[] =>
+const editsSince = (approval: Approval, seen: string): readonly ContentEdit[] =>
   (approval.edits ?? []).slice(Math.max(0, positionOf(approval, seen)));
 
 /** The changes since the person saw the content, as far as the record still has them. */
@@ -69,7 +69,7 @@ export function changesBeforeOutcome(approval: Approval): ChangesSinceRequest {
   return { changes: [...ofContent, ...ofFields], from: first && digestIn(first.from), fromVersion: first?.fromVersion };
 }
 
-function editsBeforeOutcome(approval: Approval): readonly LoggedEdit[] {
+function editsBeforeOutcome(approval: Approval): readonly ContentEdit[] {
   const { edits = [] } = approval;
   const { digest } = closingContent(approval);
   const firstLater = edits.findIndex(({ from }) => digestIn(from) === digest);

@@ -21,13 +21,13 @@ export const outdates = (event: ApprovalEvent): boolean =>
   (event.type === 'content.changed' && event.meaning === 'mark') ||
   (event.type === 'steps.missing' && event.steps.length > 0);
 
-export type NumberedEvent = { readonly sequence: number; readonly at?: Instant; readonly event: ApprovalEvent };
+export type ApprovalEventAt = { readonly sequence: number; readonly at?: Instant; readonly event: ApprovalEvent };
 
 /**
  * A single edit can both change the content and cause missing steps. This detects the second of the two events, so that
  * the edit is announced only once.
  */
-export const isSecondCause = ({ sequence, at, event }: NumberedEvent, all: readonly NumberedEvent[]): boolean =>
+export const isSecondCause = ({ sequence, at, event }: ApprovalEventAt, all: readonly ApprovalEventAt[]): boolean =>
   event.type === 'content.changed' &&
   all.some(
     (each) => each.event.type === 'steps.missing' && outdates(each.event) && each.at === at && each.sequence < sequence,

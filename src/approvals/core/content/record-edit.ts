@@ -4,7 +4,7 @@ import type { ContentChange } from '../../../site/subjects/core/model';
 import { currentContent } from '../approval';
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, Step } from '../model';
-import type { LoggedEdit } from './edit-log';
+import type { ContentEdit } from './edit-log';
 import { seenOf } from './seen';
 
 /** Writes the log that `edit-log.ts` describes and reads. It stays short, because every decision rewrites the record. */
@@ -69,9 +69,9 @@ function wasAskedIn({ approvers }: Step, { id }: Approver): boolean {
  * Keeps the first edit, which starts at what was requested, the latest ones, and a few that start at content that
  * someone was asked about. Any other edit is merged into the kept one before it.
  */
-function compactEdits(edits: readonly LoggedEdit[], steps: readonly Step[]): readonly LoggedEdit[] {
+function compactEdits(edits: readonly ContentEdit[], steps: readonly Step[]): readonly ContentEdit[] {
   const asked = new Set(steps.flatMap(({ approvers }) => approvers.map(({ askedAbout }) => askedAbout)));
-  const older: LoggedEdit[] = [];
+  const older: ContentEdit[] = [];
   for (const edit of edits.slice(0, -MAX_LATEST_EDITS)) {
     const last = older.at(-1);
     const hasRoom = older.filter(({ from }) => asked.has(from)).length < MAX_OLDER_EDITS_ASKED_ABOUT;
@@ -81,7 +81,7 @@ function compactEdits(edits: readonly LoggedEdit[], steps: readonly Step[]): rea
   return [...older, ...edits.slice(-MAX_LATEST_EDITS)];
 }
 
-const mergeEdits = (earlier: LoggedEdit, later: LoggedEdit): LoggedEdit => ({
+const mergeEdits = (earlier: ContentEdit, later: ContentEdit): ContentEdit => ({
   ...earlier,
   changes: mergeByPart([...earlier.changes, ...later.changes]),
   by: earlier.by === later.by ? later.by : undefined,

@@ -1,6 +1,6 @@
 import { range } from '../../../base/shared/range';
 import type { PlannedNotification } from '../../../messaging/core/model';
-import type { NumberedEvent } from '../../core/content/outdated';
+import type { ApprovalEventAt } from '../../core/content/outdated';
 import type { Step } from '../../core/model';
 import { closingDecisionOf, currentDecisionsOf } from '../../core/steps/decisions';
 import { roundOf } from '../../core/steps/steps';
@@ -12,7 +12,7 @@ import { isOpened, openedSteps } from './event-rules';
 
 /** Plans the replies in the threads of channel posts: one for each decision or undo, and the outcome. */
 
-export function planReplies(approval: Approval, events: readonly NumberedEvent[]): readonly PlannedNotification[] {
+export function planReplies(approval: Approval, events: readonly ApprovalEventAt[]): readonly PlannedNotification[] {
   const toDecisions = decisionReplies(approval, events);
   const toOutcome = events.some(({ event }) => event.type === 'approval.settled') ? finalReplies(approval) : [];
   const isPlanned = ({ step, topic }: PlannedNotification) =>
@@ -20,7 +20,7 @@ export function planReplies(approval: Approval, events: readonly NumberedEvent[]
   return [...toDecisions, ...toOutcome.filter((reply) => !isPlanned(reply))];
 }
 
-const decisionReplies = (approval: Approval, events: readonly NumberedEvent[]): readonly PlannedNotification[] =>
+const decisionReplies = (approval: Approval, events: readonly ApprovalEventAt[]): readonly PlannedNotification[] =>
   events.flatMap(({ sequence, at, event }, position) => {
     if (event.type === 'decision.made') {
       const standing = currentDecisionsOf(approval).find((decision) => decision.sequence === sequence);
