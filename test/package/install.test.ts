@@ -1,8 +1,8 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { basename, delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
@@ -23,8 +23,13 @@ const env = {
   npm_config_prefer_offline: 'true',
 };
 
+/** Packing builds the pages anew, so it happens in a copy, where it can't disturb the browser tests. */
 async function pack(): Promise<string> {
-  await run('npm', ['pack', '--pack-destination', folder], { cwd: checkout, env });
+  const copy = join(folder, 'checkout');
+  const isSource = (path: string) => !['.git', '.sandbox', 'dist', 'node_modules'].includes(basename(path));
+  cpSync(checkout, copy, { recursive: true, filter: isSource });
+  symlinkSync(join(checkout, 'node_modules'), join(copy, 'node_modules'));
+  await run('npm', ['pack', '--pack-destination', folder], { cwd: copy, env });
   return join(folder, readdirSync(folder).find((name) => name.endsWith('.tgz')) ?? 'no package');
 }
 

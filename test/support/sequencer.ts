@@ -7,15 +7,16 @@ const LONGEST =
 export const isLongFile = (path: string): boolean => LONGEST.test(path);
 
 const isLong = ({ moduleId }: TestSpecification): number => Number(isLongFile(moduleId));
-const isSimulation = ({ project }: TestSpecification): number => Number(project.name === 'simulation');
+const hasOnlyLongFiles = ({ project }: TestSpecification): number =>
+  Number(project.name === 'simulation' || project.name === 'package');
 
 /**
- * Starts with the simulation, which has the longest file, and with the longest files of each project. Projects stay
+ * Starts with the projects that have only long files, and with the longest files of each other project. Projects stay
  * together, because their files share workers.
  */
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const sorted = (await super.sort(files)).toSorted((one, other) => isSimulation(other) - isSimulation(one));
+    const sorted = (await super.sort(files)).toSorted((one, other) => hasOnlyLongFiles(other) - hasOnlyLongFiles(one));
     return [...new Set(sorted.map(({ project }) => project))].flatMap((project) =>
       sorted.filter((each) => each.project === project).toSorted((one, other) => isLong(other) - isLong(one)),
     );
