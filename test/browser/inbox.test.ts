@@ -229,3 +229,20 @@ it('lets the requester read and answer a question under To do', async () => {
   await row('SHOP-1').getByText('No longer needs you').waitFor();
   expect((await company.approval('ben')).questions).toMatchObject([{ answer: { text: 'Friday is a holiday.' } }]);
 });
+
+it.each([900, 400])('says under Done that an approval isn’t final yet, within its row at %i px', async (width) => {
+  await company.define('Wait', [step(['ben'])], { terms: { undoMinutes: 10 } });
+  await company.start('Wait', { place: SHOP_2 });
+  accepted(await company.decide('ben', 'approve', { place: SHOP_2 }));
+  await opened.page.setViewportSize({ width, height: 800 });
+
+  await openInbox('ben', 'done');
+
+  const state = await rows()
+    .first()
+    .getByText(/^Approved, final (at|on) /)
+    .boundingBox();
+  const whole = await rows().first().boundingBox();
+  expect(state.x + state.width).toBeLessThanOrEqual(whole.x + whole.width);
+  expect(state.y + state.height).toBeLessThanOrEqual(whole.y + whole.height);
+});

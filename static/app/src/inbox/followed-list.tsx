@@ -77,7 +77,13 @@ const toRow = (item: FollowedItem): ReactElement => (
     key={item.key}
     item={item}
     when={item.when}
-    actions={item.badge && <Status {...item.badge} />}
+    actions={
+      item.badge && (
+        <span className={styles.state}>
+          <Status {...item.badge} />
+        </span>
+      )
+    }
     details={item.approvalId && <ApprovalDetails approvalId={item.approvalId} hasUndo />}
   />
 );
