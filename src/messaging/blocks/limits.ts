@@ -5,7 +5,6 @@ export const LIMITS = {
   sectionFields: 10,
   fieldText: 2_000,
   contextElements: 10,
-  buttonValue: 2_000,
   menuOptions: 5,
   blocks: 50,
   /** Slack has refused 11,341 characters in all blocks together. https://github.com/slackapi/bolt-js/issues/2867 */

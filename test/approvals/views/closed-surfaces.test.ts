@@ -68,9 +68,12 @@ const STORIES = {
     words: /, final at |not final yet/i,
     records: [NOT_FINAL, { ...NOT_FINAL, finalAt: at }, { ...NOT_FINAL, changed: EDIT }],
   },
-  replaced: { words: /earlier|was approved/i, records: [REPLACED, { ...REPLACED, changed: EDIT }] },
-  outdated: { words: /outdated/i, records: [OUTDATED, { ...OUTDATED, ...NOT_FINAL }, { ...OUTDATED, ...REPLACED }] },
-  lapsed: { words: /no longer valid/i, records: [LAPSED, { ...LAPSED, ...OUTDATED }, { ...LAPSED, ...REPLACED }] },
+  replaced: {
+    words: /earlier|was approved/i,
+    records: [REPLACED, { ...REPLACED, changed: EDIT }, { ...REPLACED, ...OUTDATED }, { ...REPLACED, ...LAPSED }],
+  },
+  outdated: { words: /outdated/i, records: [OUTDATED, { ...OUTDATED, ...NOT_FINAL }] },
+  lapsed: { words: /no longer valid/i, records: [LAPSED, { ...LAPSED, ...OUTDATED }] },
   overruled: { words: /overruled/i, records: [OVERRULED, { ...LAPSED, ...OVERRULED }] },
   rejected: { words: /rejected/i, records: [{ status: 'rejected' }, { status: 'rejected', ...NOT_FINAL }] },
   expired: { words: /expired/i, records: [{ status: 'expired' }] },
@@ -166,8 +169,9 @@ describe.each(CASES)('$state, by $by (record $index)', ({ state, by, words, appr
 
   it('an external approver reads it, but nothing of other approvals', () => {
     const [sentence] = (qualifiedOutcomeOf(withoutOverruling(approval)) ?? OUTCOME[approval.status]).sentences;
-    const ownWords = state === 'overruled' ? STORIES.lapsed.words : words;
-    const isPassed = ['approved', 'changed', 'replaced'].includes(state);
+    const ownVoidState = (approval.validity && 'lapsed') || (approval.outdatedAt && 'outdated');
+    const ownWords = givesVerdict ? words : STORIES[ownVoidState ?? 'lapsed'].words;
+    const isPassed = ['approved', 'changed'].includes(state) || (state === 'replaced' && ownVoidState === undefined);
     const passedWords = { vote: /^The vote is closed\./, rule: /^Approved by rule\./ }[by] ?? /^It was approved\./;
 
     expect(sentence).toMatch(isPassed ? passedWords : ownWords);

@@ -6,7 +6,6 @@ import { openApi } from '../../support/api-client';
 import { entriesOf } from '../../support/audit-export';
 import {
   accepted,
-  isOutdated,
   openStory,
   PEOPLE,
   type PersonName,
@@ -49,7 +48,7 @@ const ask = (place: Place, input: object, by: PersonName = 'ada') =>
 const restart = (place: Place, approvalId: string) =>
   call(place, 'approvals/act', 'ada', { approvalId, action: { type: 'restart' } });
 const statesOn = async (place: Place) =>
-  (await story.look(place)).approvals.map((each) => (isOutdated(each) ? 'outdated' : each.state));
+  (await story.look(place)).approvals.map(({ state, closed }) => closed?.state ?? state);
 
 it('runs several requests at once, outdates each on an edit, and restarts one with the same approvers and note', async () => {
   const input = { chosen: chosen('ben'), note: 'Section 2 is new', dueOn: '2026-10-14', timeZone: 'America/Denver' };
@@ -63,7 +62,8 @@ it('runs several requests at once, outdates each on an edit, and restarts one wi
   await story.editPage(RETURN_POLICY.id, ada.accountId, { text: 'Returns are free.' });
   accepted(await restart(RETURN_POLICY, first.id));
 
-  expect(await statesOn(RETURN_POLICY)).toEqual(['pending', 'outdated', 'outdated']);
+  expect(await statesOn(RETURN_POLICY)).toEqual(['pending', 'replaced', 'replaced']);
+  expect(story.stored('approval').filter(({ value }) => value.data.approval.outdatedAt)).toHaveLength(2);
   expect(await story.approval('ben', RETURN_POLICY)).toMatchObject({
     isDirect: true,
     note: 'Section 2 is new',

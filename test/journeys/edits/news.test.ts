@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { accountId } from '../../../sandbox/world/world';
 import { DAY_MS } from '../../../src/base/shared/durations';
 import { wordsOf } from '../../support/slack-reading';
-import { isOutdated, openStory, PEOPLE, step } from '../../support/story';
+import { openStory, PEOPLE, step } from '../../support/story';
 import { asking, EVERYONE, openApproved, openPolicy, PAGE, type Policy } from './policy';
 
 async function editSixTimes(policy: Policy): Promise<void> {
@@ -117,7 +117,11 @@ describe('a series of edits', () => {
     await policy.edit('rita', 500);
     expect(records().filter((each) => !before.includes(each))).toHaveLength(1);
     await policy.edit('rita', 200);
-    expect((await policy.approvals()).map(isOutdated)).toEqual([true, true, false, true]);
+    const shown = await policy.approvals();
+    const isOutdated = ({ id }) =>
+      records().some((each) => each.includes(`"key":"${id}"`) && each.includes('outdatedAt'));
+    expect(shown.map(isOutdated)).toEqual([true, true, false, true]);
+    expect(shown.map(({ closed }) => closed?.state)).toEqual(['outdated', 'replaced', 'replaced', 'replaced']);
   });
 });
 

@@ -1,4 +1,5 @@
 import { type AccountId, type ApprovalId, type Instant, toListedPerson } from '../../../base/shared/brand';
+import { pick } from '../../../base/shared/parse';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { Archive } from '../../../site/subjects/core/archives';
 import { isNeeded } from '../../../site/subjects/core/doubts';
@@ -72,13 +73,7 @@ export function start(
   const approval: PendingApproval = {
     id,
     status: 'pending',
-    definition: {
-      id: definition.id,
-      version: definition.version,
-      name: definition.name,
-      owner: definition.owner,
-      space: definition.space,
-    },
+    definition: pick(definition, ['id', 'version', 'name', 'owner', 'space']),
     terms: definition.terms,
     subject,
     onlySpace: hasOneSpace(definition.scope) ? subject.containerId : undefined,

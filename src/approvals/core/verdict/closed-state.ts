@@ -13,7 +13,9 @@ import { ownStateOf, voidReasonOf } from './verdict';
  */
 export function closedStateOf(approval: ClosedApproval, at: Instant, isEdited = false): ClosedState {
   const own = decidingStateOf(approval, at, isEdited);
-  return { ...own, state: voidReasonOf(approval, at) ?? (isReplaced(approval) ? 'replaced' : own.state) };
+  if (voidReasonOf(approval, at) === 'overruled') return { ...own, state: 'overruled' };
+  // Most replaced approvals were outdated or had lapsed first, which no longer needs anyone's attention.
+  return isReplaced(approval) ? { ...own, state: 'replaced' } : own;
 }
 
 /** The states of an approval that gives its series' verdict. */

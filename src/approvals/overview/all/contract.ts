@@ -63,8 +63,6 @@ export type ApprovalRow = RowState & {
     /** How each vote ended, without a period. Omitted if there was none. */
     votes?: readonly TextWithPeople[];
     validUntil?: number;
-    /** Set if a newer approval has taken its place, also if it had stopped counting before that. */
-    isReplaced?: true;
     isArchived: boolean;
   };
   /** Set in a list, but not in the result of a bulk action. */

@@ -10,7 +10,7 @@ import { isRunning } from '../../core/steps/waiting';
 import { withNumberedRows, withRowLabels } from '../../core/table/labels';
 import { type WaitState, waitStateOf } from '../../core/turns/wait-state';
 import { closedStateOf, decidedByOf } from '../../core/verdict/closed-state';
-import { isReplaced, listedSubject, rankedStageOf, spaceRef, stageOf } from '../../core/verdict/listing';
+import { listedSubject, rankedStageOf, spaceRef, stageOf } from '../../core/verdict/listing';
 import { approvedForOther } from '../../notify/words/conditions';
 import { voteResultsOf } from '../../notify/words/vote-result';
 import { toRulesView } from '../../views/rules-view';
@@ -102,7 +102,6 @@ function closedSummaryOf(approval: ClosedApproval): ApprovalRow['closed'] {
     steps: decided,
     votes: votes.length === 0 ? undefined : votes,
     validUntil,
-    isReplaced: isReplaced(approval) || undefined,
     isArchived: shelved?.as === 'archived',
   };
 }

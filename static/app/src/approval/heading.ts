@@ -45,13 +45,13 @@ function earlierHeading(approval: ApprovalView, reader: HeadingReader): Heading 
 function currentHeading(approval: ApprovalView, reader: HeadingReader): Heading {
   const { closed, wait, renewsAt } = approval;
   if (renewsAt !== undefined) return renewalHeading(approval, renewsAt, reader);
-  // After a rejection and another edit, the next step is with the approval that the rejection overruled.
+  // After a failed request and another edit, the next step is with the approval that came before that request.
   const isEditedAgain = whoHasTo('replace-outdated', approval).length > 0;
   if (closed === undefined) {
     if (!wait?.isOverruled || isEditedAgain) return openHeading(approval, reader);
     return { tone: CLOSED_STATES.overruled.tone, label: texts.overruled, facts: [versionFact(approval)] };
   }
-  const state = closed.state === 'overruled' && isEditedAgain ? 'outdated' : closed.state;
+  const state = approval.state === 'approved' && isEditedAgain ? 'outdated' : closed.state;
   return closedHeading(approval, { ...closed, state }, reader);
 }
 

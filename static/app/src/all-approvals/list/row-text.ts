@@ -70,7 +70,7 @@ function causeOf(row: ApprovalRow, people: Pick<PeopleNames, 'nameOf'>): string 
 function closedCauseOf({ state, by, change, closed }: ApprovalRow): string | undefined {
   if (state === 'overruled') return texts.overruled;
   if (state === 'expired') return texts.noDecision;
-  if (closed?.isReplaced) return texts.replaced;
+  if (state === 'replaced') return texts.replaced;
   if (state === 'outdated') return change;
   const validUntil = closed?.validUntil === undefined ? undefined : formatDate(closed.validUntil);
   if (state === 'lapsed') return validUntil && texts.wasValidUntil(validUntil);
