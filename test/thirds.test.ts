@@ -1,5 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import config from '../vitest.config';
+import { LONG_FILES } from './support/sequencer';
 import { filesMatching, IN_EVERY_THIRD, THIRDS } from './support/thirds';
 
 afterEach(() => vi.unstubAllEnvs());
@@ -25,8 +26,8 @@ it('plays each simulated day in exactly one third', () => {
   expect(THIRDS.flatMap((third) => restWith(third).days).toSorted()).toEqual(restWith(undefined).days.toSorted());
 });
 
-it('lists no file for every third that has moved or gone', () => {
-  const listed = IN_EVERY_THIRD.flatMap((pattern) => {
+it('lists no file that has moved or gone', () => {
+  const listed = [...IN_EVERY_THIRD, ...LONG_FILES].flatMap((pattern) => {
     const [before, names = '', after = ''] = pattern.split(/[{}]/);
     return names.split(',').map((name) => `${before}${name}${after}`);
   });

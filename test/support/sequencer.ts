@@ -1,12 +1,27 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** Short files that run for minutes. Vitest would guess from their size, start them last, and leave a core idle. */
-const LONGEST =
-  /\/(even-days|odd-days|busiest-hour|cheating|deaths|every-write|obstacles|renewals|wide-site|accessibility|chapters)\.test\.ts$/;
+/**
+ * Short files that run for minutes, the longest first. Vitest would guess from their size, start them last, and leave a
+ * core idle.
+ */
+export const LONG_FILES = [
+  'model/explorer/deep',
+  'journeys/wide/wide-site',
+  'journeys/defaults/cheating',
+  'journeys/setup-changes/every-write',
+  'browser/slow-calls',
+  'journeys/strict/obstacles',
+  'package/install',
+  'package/forge-bundle',
+  'model/explorer/all-actions',
+  'journeys/platform/deaths',
+  'journeys/confluence/renewals',
+  'browser/accessibility',
+  'browser/chapters',
+  'journeys/costs/busiest-hour',
+].map((name) => `test/${name}.test.ts`);
 
-export const isLongFile = (path: string): boolean => LONGEST.test(path);
-
-const isLong = ({ moduleId }: TestSpecification): number => Number(isLongFile(moduleId));
+const isLong = ({ moduleId }: TestSpecification): number => Number(LONG_FILES.some((file) => moduleId.endsWith(file)));
 const hasOnlyLongFiles = ({ project }: TestSpecification): number =>
   Number(project.name === 'simulation' || project.name === 'package');
 

@@ -1,6 +1,6 @@
 import { globSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { isLongFile } from './sequencer.ts';
+import { LONG_FILES } from './sequencer.ts';
 
 /** With `THIRD=1`, `2`, or `3`, `npm run test:rest` runs the files listed here, and that third of its other tests. */
 export const THIRDS = [1, 2, 3] as const;
@@ -42,12 +42,12 @@ export function parseThird(text: string | undefined): Third | undefined {
   return third;
 }
 
-/** Deals the files out in turn, beginning with the long ones, so that the thirds take about equally long. */
+/** Deals the files out in turn. The long ones keep their third, so that a new file can't bring the longest together. */
 export function filesInThird(third: Third, files: readonly string[]): string[] {
-  const always = new Set(filesMatching(IN_EVERY_THIRD));
-  const others = files.filter((file) => !always.has(file)).toSorted();
-  const dealt = [...others.filter(isLongFile), ...others.filter((file) => !isLongFile(file))];
-  return [...files.filter((file) => always.has(file)), ...takeThird(third, dealt)];
+  const always = filesMatching(IN_EVERY_THIRD);
+  const short = files.filter((file) => !always.includes(file) && !LONG_FILES.includes(file)).toSorted();
+  const chosen = [...always, ...takeThird(third, LONG_FILES), ...takeThird(third, short)];
+  return files.filter((file) => chosen.includes(file));
 }
 
 export const takeThird = <T>(third: Third, items: readonly T[]): T[] =>
