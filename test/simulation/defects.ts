@@ -45,13 +45,19 @@ function through(handler: Handler, tamper: Tamper): Handler {
         const forgeFetch: Scope['forgeFetch'] = Reflect.get(globalThis, '__forge_fetch__');
         const body = String(init.body ?? '');
         const send = (changed = body) =>
-          outer(() => forgeFetch(target, path, init.body === undefined ? init : { ...init, body: changed }));
+          outer(() => forgeFetch(target, path, init.body === undefined ? init : { ...init, body: changed })).then(
+            toWholeResponse,
+          );
         return tamper({ where: path, authorization: undefined, body, send });
       },
     };
     return withScope(scope, () => handler(...args));
   };
 }
+
+/** The sandbox's store answers with only the members that @forge/kvs reads, but a defect may read any. */
+const toWholeResponse = async (answer: Response): Promise<Response> =>
+  answer instanceof Response ? answer : new Response((await answer.text()) || null, { status: answer.status });
 
 /** Sends a call twice. */
 export const twice =
